@@ -7,7 +7,6 @@
 #include "admin-answers.h"
 #include "admin-inquiry.h"
 #include "cluster-answers.h"
-#include "cluster-template-checks.h"
 #include "cluster-template-list.h"
 
 /**
@@ -401,13 +400,8 @@ admin_answers_make (AdminAnswers  *self,
                     GError       **error)
 {
   g_autoptr(GHashTable) answers = collect (self), types = list_types (self);
-  ClusterBlueprint *blueprint = cluster_blueprint_new (self->template, answers, types, error);
-  ClusterCluster *cluster = self->client != NULL ? cluster_client_get_cluster (self->client) : NULL;
-  g_autoptr(GVariant) level = cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "ProtocolLevel") : NULL;
 
-  if (blueprint != NULL && level != NULL)
-    cluster_template_checks_remove (blueprint, g_variant_get_uint32 (level));
-  return blueprint;
+  return cluster_blueprint_new (self->template, answers, types, error);
 }
 
 /**

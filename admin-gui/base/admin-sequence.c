@@ -4,8 +4,6 @@
 #include "admin-sequence.h"
 #include "cluster-sequence-text.h"
 
-#define FIRST_PROTOCOL_LEVEL 4
-
 static const char *
 get_text (GVariant *dictionary, const char *key)
 {
@@ -56,10 +54,7 @@ dup_property (ClusterClient *client, const char *property)
 gboolean
 admin_sequence_is_supported (ClusterClient *client)
 {
-  g_autoptr (GVariant) level = dup_property (client, "ProtocolLevel");
-
-  return level != NULL && g_variant_get_uint32 (level) >= FIRST_PROTOCOL_LEVEL
-         && cluster_client_get_record_time (client) == 0;
+  return client != NULL && cluster_client_get_record_time (client) == 0;
 }
 
 /* Returns: (nullable): NULL if @record is NULL or empty */

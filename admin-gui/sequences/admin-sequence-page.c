@@ -23,8 +23,6 @@ get_hint (ClusterClient *client)
 {
   if (client != NULL && cluster_client_get_record_time (client) != 0)
     return _ ("For past drills and updates, see the events.");
-  if (!admin_sequence_is_supported (client))
-    return _ ("Drills and updates need Cluster Server 0.3 or later. Upgrade all nodes, then raise the protocol level.");
   return _ ("To start a drill, select groups or a node, and open More Actions.");
 }
 

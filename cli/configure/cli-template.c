@@ -16,7 +16,6 @@
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
 #include "cluster-spelling.h"
-#include "cluster-template-checks.h"
 #include "cluster-template-list.h"
 #include "cluster-volume-record.h"
 
@@ -349,7 +348,6 @@ cli_template_run_create (CliCommand  *command,
   g_autoptr(ClusterBlueprint) blueprint = NULL;
   g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
   g_autofree char *reference = g_strconcat ("group/", command->words[0], NULL);
-  const CliObject *cluster;
 
   if (settings == NULL)
     return CLI_EXIT_USAGE;
@@ -372,10 +370,6 @@ cli_template_run_create (CliCommand  *command,
       return CLI_EXIT_USAGE;
   if (!cli_inspection_confirm (context, blueprint, error))
     return CLI_EXIT_CONFIRMATION;
-  cluster = cli_model_get_single (model, "cluster");
-  if (cluster != NULL && cluster_template_checks_remove (blueprint, (guint) cli_object_get_number (cluster, "ProtocolLevel")))
-    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n",
-                        _("This cluster's protocol level is too low for the template's checks. After the upgrade, add them with “cluster group add-checks”."));
   g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, "CreateApplication",
                                         cluster_blueprint_to_arguments (blueprint, cli_settings_to_variant (settings->common))));
   for (guint i = 0; i < blueprint->resources->len; i++)

@@ -17,7 +17,7 @@
  *   - GUARDED: perhaps a password, as a URL can. It is hidden if it has one, or if SecretProperties names it;
  *   - COMMAND: a command that gets no shell. It is guarded too, and shell syntax is refused;
  *   - SECRET: always a secret;
- * - the protocol level that any value but the default needs;
+ * - the protocol level that any value but the default needs, or 1 if every cluster may use the property;
  * - its description.
  */
 
@@ -38,7 +38,7 @@
        N_("Interval between automatic database backups; skipped if nothing changed")) \
   ROW (CLUSTER_BACKUPS_KEPT, "BackupsKept", "u", "10", 1, 1000, NULL, NULL, WRITABLE, 1, \
        N_("Number of automatic backups to keep")) \
-  ROW (CLUSTER_DETECTION, "Detection", "s", "'normal'", 0, 0, "fast|normal|relaxed|cloud", NULL, WRITABLE, 3, \
+  ROW (CLUSTER_DETECTION, "Detection", "s", "'normal'", 0, 0, "fast|normal|relaxed|cloud", NULL, WRITABLE, 1, \
        N_("How quickly a lost node is detected")) \
   ROW (CLUSTER_FENCING_POLICY, "FencingPolicy", "s", "'required'", 0, 0, "required|none", NULL, WRITABLE, 1, \
        N_("Whether a lost node must be fenced before its groups fail over")) \
@@ -56,13 +56,13 @@
           "(stop)")) \
   ROW (CLUSTER_ON_STOP_FAILURE, "OnStopFailure", "s", "'block'", 0, 0, "block|fence", NULL, WRITABLE, 1, \
        N_("Action when a resource cannot be stopped: block its group or fence its node")) \
-  ROW (CLUSTER_PARALLEL_MIGRATIONS, "ParallelMigrations", "u", "2", 1, 16, NULL, NULL, WRITABLE, 4, \
+  ROW (CLUSTER_PARALLEL_MIGRATIONS, "ParallelMigrations", "u", "2", 1, 16, NULL, NULL, WRITABLE, 1, \
        N_("Number of live migrations that a node sends at a time")) \
-  ROW (CLUSTER_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 3, \
+  ROW (CLUSTER_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Configured cluster-wide attributes")) \
   ROW (CLUSTER_LAST_NODE_ID, "LastNodeId", "u", "0", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Highest node ID ever assigned")) \
-  ROW (CLUSTER_MAINTENANCE, "Maintenance", "b", "false", 0, 0, NULL, NULL, HIDDEN, 3, \
+  ROW (CLUSTER_MAINTENANCE, "Maintenance", "b", "false", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Maintenance mode: resources are not started, stopped or moved")) \
   ROW (CLUSTER_MAINTENANCE_UNTIL, "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", HIDDEN, 1, \
        N_("When maintenance ends automatically; 0 means never")) \
@@ -86,9 +86,9 @@
   ROW (NODE_VOTES, "Votes", "u", "1", 0, CLUSTER_LIMIT_VOTES, NULL, NULL, HIDDEN, 1, N_("Number of quorum votes")) \
   ROW (NODE_CAN_HOST, "CanHost", "b", "true", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Whether groups may be placed on the node; groups that already run there stay until they are moved")) \
-  ROW (NODE_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 3, \
+  ROW (NODE_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Configured attributes of the node, for placement rules")) \
-  ROW (NODE_CAPACITY, "Capacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 4, \
+  ROW (NODE_CAPACITY, "Capacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Limits for the demands of the node's groups, such as memory=64G,cpu=32")) \
   ROW (NODE_DETECTED_CAPACITY, "DetectedCapacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Memory and CPUs that the node has detected")) \
@@ -140,11 +140,11 @@
        N_("Groups with a higher priority start first; 0 disables automatic start")) \
   ROW (GROUP_ANTI_AFFINITY, "AntiAffinity", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Anti-affinity tags; groups that share a tag are kept on different nodes")) \
-  ROW (GROUP_PLACEMENT_RULES, "PlacementRules", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 3, \
+  ROW (GROUP_PLACEMENT_RULES, "PlacementRules", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Rules on node attributes that require, forbid or prefer nodes")) \
-  ROW (GROUP_PRIMARY_RULES, "PrimaryRules", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 3, \
+  ROW (GROUP_PRIMARY_RULES, "PrimaryRules", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Rules on node attributes for the primary of a promotable clone")) \
-  ROW (GROUP_DEMANDS, "Demands", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 4, \
+  ROW (GROUP_DEMANDS, "Demands", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Capacity that the group needs on its node, such as memory=4G,cpu=2")) \
   ROW (GROUP_AWAITS_ROOM, "AwaitsRoom", "b", "false", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("The group is stopped until a node has room for it")) \
@@ -154,15 +154,15 @@
        N_("Whether the group starts when the cluster starts")) \
   ROW (GROUP_ALLOW_UNFENCED_TAKEOVER, "AllowUnfencedTakeover", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Allow failover from a lost node that was not fenced")) \
-  ROW (GROUP_FAILOVER_WITHOUT_QUORUM, "FailoverWithoutQuorum", "b", "false", 0, 0, NULL, NULL, WRITABLE, 6, \
+  ROW (GROUP_FAILOVER_WITHOUT_QUORUM, "FailoverWithoutQuorum", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Let a node without quorum take over the group's addresses if no machine answers for them")) \
-  ROW (GROUP_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 5, \
+  ROW (GROUP_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 1, \
        N_("TCP port that answers HTTP 200 only where the group or its primary serves; 0 means none")) \
   ROW (GROUP_TERMINATE_TIMEOUT, "TerminateTimeoutMs", "u", "5000", 100, 120000, NULL, "ms", WRITABLE, 1, \
        N_("Time allowed for a forced stop before it counts as failed")) \
   ROW (GROUP_HOLD, "Hold", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, READ_ONLY, 1, \
        N_("Hold that suspends automatic restarts and moves: who set it, why, and until when")) \
-  ROW (GROUP_MAINTENANCE, "Maintenance", "b", "false", 0, 0, NULL, NULL, READ_ONLY, 3, \
+  ROW (GROUP_MAINTENANCE, "Maintenance", "b", "false", 0, 0, NULL, NULL, READ_ONLY, 1, \
        N_("Maintenance mode: resources are not started, stopped or moved")) \
   ROW (GROUP_MAINTENANCE_UNTIL, "MaintenanceUntil", "t", "0", 0, 0, NULL, "us", READ_ONLY, 1, \
        N_("When maintenance ends automatically; 0 means never")) \
@@ -188,19 +188,19 @@
   ROW (GROUP_LAST_OWNER, "LastOwner", "s", "''", 0, 0, NULL, NULL, HIDDEN, 1, N_("Last node that owned the group")) \
   ROW (GROUP_CHOSEN_OWNER, "ChosenOwner", "s", "''", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Node that an operator moved the group to; the group stays there until a preferred node comes back")) \
-  ROW (GROUP_DEPENDS_ON, "DependsOn", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, HIDDEN, 3, \
+  ROW (GROUP_DEPENDS_ON, "DependsOn", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Groups that this group depends on")) \
-  ROW (GROUP_ENFORCE_ANTI_AFFINITY, "EnforceAntiAffinity", "b", "false", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (GROUP_ENFORCE_ANTI_AFFINITY, "EnforceAntiAffinity", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Never run on the same node as a group that shares an AntiAffinity tag")) \
   ROW (GROUP_PHASE, "Phase", "(ttsb)", "(@t 0, @t 0, '', false)", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("State that the owner has recorded for dependencies between groups")) \
-  ROW (GROUP_CLONE, "Clone", "b", "false", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (GROUP_CLONE, "Clone", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Run an instance of the group on several nodes")) \
-  ROW (GROUP_INSTANCE_COUNT, "InstanceCount", "u", "0", 0, CLUSTER_LIMIT_INSTANCES, NULL, NULL, WRITABLE, 3, \
+  ROW (GROUP_INSTANCE_COUNT, "InstanceCount", "u", "0", 0, CLUSTER_LIMIT_INSTANCES, NULL, NULL, WRITABLE, 1, \
        N_("Number of instances of a clone; 0 means one on every eligible node")) \
-  ROW (GROUP_PRIMARY_COUNT, "PrimaryCount", "u", "0", 0, CLUSTER_LIMIT_INSTANCES, NULL, NULL, WRITABLE, 3, \
+  ROW (GROUP_PRIMARY_COUNT, "PrimaryCount", "u", "0", 0, CLUSTER_LIMIT_INSTANCES, NULL, NULL, WRITABLE, 1, \
        N_("Number of instances of a clone that are promoted to primary")) \
-  ROW (GROUP_NOTIFY, "Notify", "b", "true", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (GROUP_NOTIFY, "Notify", "b", "true", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Notify the instances of a clone before and after each start, stop, promotion and demotion"))
 
 #define CLUSTER_RESOURCE_PROPERTIES(ROW) \
@@ -241,22 +241,22 @@
        N_("Interval between LooksAlive checks; 0 uses the type's default")) \
   ROW (RESOURCE_IS_ALIVE_POLL, "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
        N_("Interval between IsAlive checks; 0 uses the type's default")) \
-  ROW (RESOURCE_HEALTH_CHECK, "HealthCheck", "s", "''", 0, 0, NULL, NULL, COMMAND, 5, \
+  ROW (RESOURCE_HEALTH_CHECK, "HealthCheck", "s", "''", 0, 0, NULL, NULL, COMMAND, 1, \
        N_("Request that shows whether the resource serves clients: a URL such as http://:80/, a command, or none; " \
           "if empty, the cluster chooses one for a unit or a container")) \
-  ROW (RESOURCE_HEALTH_CHECK_INTERVAL, "HealthCheckIntervalMs", "u", "2000", 100, 86400000, NULL, "ms", WRITABLE, 5, \
+  ROW (RESOURCE_HEALTH_CHECK_INTERVAL, "HealthCheckIntervalMs", "u", "2000", 100, 86400000, NULL, "ms", WRITABLE, 1, \
        N_("Interval between two runs of HealthCheck")) \
-  ROW (RESOURCE_HEALTH_CHECK_TIMEOUT, "HealthCheckTimeoutMs", "u", "5000", 100, 3600000, NULL, "ms", WRITABLE, 5, \
+  ROW (RESOURCE_HEALTH_CHECK_TIMEOUT, "HealthCheckTimeoutMs", "u", "5000", 100, 3600000, NULL, "ms", WRITABLE, 1, \
        N_("Time after which an unanswered HealthCheck is a miss")) \
-  ROW (RESOURCE_HEALTH_CHECK_MISSES, "HealthCheckMisses", "u", "3", 1, 1000, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_HEALTH_CHECK_MISSES, "HealthCheckMisses", "u", "3", 1, 1000, NULL, NULL, WRITABLE, 1, \
        N_("Number of misses in a row after which HealthCheck has failed")) \
   ROW (RESOURCE_HEALTH_CHECK_ACTION, "HealthCheckAction", "s", "'auto'", 0, 0, "auto|recover|report", NULL, WRITABLE, \
-       5, \
+       1, \
        N_("Action when HealthCheck fails: recover once it has ever passed (auto), always recover (recover), or only " \
           "report a problem (report)")) \
   ROW (RESOURCE_CHOSEN_CHECK, "ChosenCheck", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, READ_ONLY, 7, \
        N_("Settings of the health check that the cluster has chosen")) \
-  ROW (RESOURCE_CHECKPOINT_FALLBACK, "CheckpointFallback", "b", "false", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_CHECKPOINT_FALLBACK, "CheckpointFallback", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("After two failed starts, go back to the last good version of the checkpoints")) \
   ROW (RESOURCE_SEPARATE_MONITOR, "SeparateMonitor", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Run the resource in its own resource monitor process")) \
@@ -272,30 +272,30 @@
   ROW (RESOURCE_ON_STOP_FAILURE, "OnStopFailure", "s", "'cluster'", 0, 0, "cluster|block|fence", NULL, WRITABLE, 1, \
        N_("Action when the resource cannot be stopped: use the cluster's setting, block its group or fence its " \
           "node")) \
-  ROW (RESOURCE_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 1, \
        N_("TCP port that answers HTTP 200 only where the resource is online; 0 means none")) \
-  ROW (RESOURCE_OUTSIDE_CHECK, "OutsideCheck", "s", "''", 0, 0, NULL, NULL, GUARDED, 5, \
+  ROW (RESOURCE_OUTSIDE_CHECK, "OutsideCheck", "s", "''", 0, 0, NULL, NULL, GUARDED, 1, \
        N_("Request that other nodes make through the virtual IP address: a URL, gateway or none; empty follows " \
           "HealthCheck")) \
-  ROW (RESOURCE_CONFIGURATION_PATHS, "ConfigurationPaths", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
+  ROW (RESOURCE_CONFIGURATION_PATHS, "ConfigurationPaths", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Files and directories that must be the same on all possible owners")) \
-  ROW (RESOURCE_CONFIGURATION_TEST, "ConfigurationTest", "s", "''", 0, 0, NULL, NULL, COMMAND, 5, \
+  ROW (RESOURCE_CONFIGURATION_TEST, "ConfigurationTest", "s", "''", 0, 0, NULL, NULL, COMMAND, 1, \
        N_("Command that exits with 0 if the application accepts its configuration")) \
-  ROW (RESOURCE_PACKAGES, "Packages", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
+  ROW (RESOURCE_PACKAGES, "Packages", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Packages that must have the same version on all possible owners")) \
-  ROW (RESOURCE_USERS, "Users", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
+  ROW (RESOURCE_USERS, "Users", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Users and @groups that must have the same ID on all possible owners")) \
-  ROW (RESOURCE_ACCEPTED_DIFFERENCES, "AcceptedDifferences", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
+  ROW (RESOURCE_ACCEPTED_DIFFERENCES, "AcceptedDifferences", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Files, packages and users that are meant to differ between nodes")) \
-  ROW (RESOURCE_PRIMARY_ONLY, "PrimaryOnly", "b", "false", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (RESOURCE_PRIMARY_ONLY, "PrimaryOnly", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("In a clone with primaries, run the resource only on a primary")) \
-  ROW (RESOURCE_PROMOTABLE, "Promotable", "b", "true", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (RESOURCE_PROMOTABLE, "Promotable", "b", "true", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("In a clone with primaries, promote the resource if its type has roles")) \
-  ROW (RESOURCE_ALLOW_MIGRATE, "AllowMigrate", "s", "'auto'", 0, 0, "auto|yes|no", NULL, WRITABLE, 4, \
+  ROW (RESOURCE_ALLOW_MIGRATE, "AllowMigrate", "s", "'auto'", 0, 0, "auto|yes|no", NULL, WRITABLE, 1, \
        N_("Whether a planned move migrates the resource live; auto leaves it to the resource type")) \
-  ROW (RESOURCE_FENCE_ON_FAILURE, "FenceOnFailure", "b", "false", 0, 0, NULL, NULL, WRITABLE, 4, \
+  ROW (RESOURCE_FENCE_ON_FAILURE, "FenceOnFailure", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Fence the node when the running resource fails")) \
-  ROW (RESOURCE_SAFE_WITHOUT_FENCING, "SafeWithoutFencing", "s", "'no'", 0, 0, "no|auto|yes", NULL, WRITABLE, 5, \
+  ROW (RESOURCE_SAFE_WITHOUT_FENCING, "SafeWithoutFencing", "s", "'no'", 0, 0, "no|auto|yes", NULL, WRITABLE, 1, \
        N_("Whether a copy on an isolated node is harmless, so that the group can fail over without fencing; auto " \
           "leaves it to the resource type"))
 
@@ -348,7 +348,7 @@
        N_("Result of the last test"))
 
 #define CLUSTER_ALERT_PROPERTIES(ROW) \
-  ROW (ALERT_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 3, N_("Name of the alert")) \
+  ROW (ALERT_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the alert")) \
   ROW (ALERT_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Free-form description")) \
   ROW (ALERT_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Entries of Environment whose values are never shown")) \
@@ -368,12 +368,12 @@
        N_("Format of CRM_alert_timestamp")) \
   ROW (ALERT_ENVIRONMENT, "Environment", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, GUARDED, 1, \
        N_("Environment variables for the delivery")) \
-  ROW (ALERT_FORMAT, "Format", "s", "'json'", 0, 0, "json|slack|teams|pagerduty|alertmanager", NULL, WRITABLE, 4, \
+  ROW (ALERT_FORMAT, "Format", "s", "'json'", 0, 0, "json|slack|teams|pagerduty|alertmanager", NULL, WRITABLE, 1, \
        N_("Body that the webhook expects")) \
-  ROW (ALERT_HEADERS, "Headers", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, SECRET, 4, \
+  ROW (ALERT_HEADERS, "Headers", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, SECRET, 1, \
        N_("Additional HTTP headers for the webhook")) \
-  ROW (ALERT_ROUTING_KEY, "RoutingKey", "s", "''", 0, 0, NULL, NULL, SECRET, 4, \
+  ROW (ALERT_ROUTING_KEY, "RoutingKey", "s", "''", 0, 0, NULL, NULL, SECRET, 1, \
        N_("Integration key for PagerDuty")) \
-  ROW (ALERT_MAIL_FROM, "MailFrom", "s", "''", 0, 0, NULL, NULL, PLAIN, 4, N_("Sender address of the mail"))
+  ROW (ALERT_MAIL_FROM, "MailFrom", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Sender address of the mail"))
 
 /* clang-format on */

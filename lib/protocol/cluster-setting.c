@@ -27,7 +27,7 @@ enum
 
 /* clang-format off */
 #define ROW(id, name, type, fallback, minimum, maximum, choices, unit, access, level, description) \
-  { name, type, fallback, minimum, maximum, choices, unit, CLUSTER_ACCESS_##access, level, description, \
+  { name, type, fallback, minimum, maximum, choices, unit, CLUSTER_ACCESS_##access, description, \
     ROW_##access == ROW_SECRET },
 #define KIND(id, ...) [CLUSTER_KIND_##id] = (const ClusterSetting[]) { CLUSTER_##id##_PROPERTIES (ROW) { NULL } },
 

@@ -23,7 +23,6 @@ typedef struct
   const char *choices;
   const char *unit;
   ClusterAccess access;
-  guint level;
   const char *description;
   gboolean is_secret; /* whatever its value is */
 } ClusterSetting;

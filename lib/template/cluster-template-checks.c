@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "cluster-answers.h"
-#include "cluster-setting.h"
 #include "cluster-template-checks.h"
 
 typedef enum
@@ -24,9 +23,9 @@ is_check (const char *property)
   return g_str_has_prefix (property, "HealthCheck") || g_strv_contains (others, property);
 }
 
-/* Returns: (transfer full): a{sv}: the checks among @properties, or the properties that protocol level 4 has */
+/* Returns: (transfer full): a{sv}: the checks among @properties */
 static GVariant *
-select_properties (GVariant *properties, gboolean wants_checks)
+select_checks (GVariant *properties)
 {
   g_auto (GVariantDict) selected = G_VARIANT_DICT_INIT (NULL);
   GVariantIter iter;
@@ -35,53 +34,9 @@ select_properties (GVariant *properties, gboolean wants_checks)
 
   g_variant_iter_init (&iter, properties);
   while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
-    if (is_check (name) == wants_checks && !g_str_equal (name, "SafeWithoutFencing"))
+    if (is_check (name))
       g_variant_dict_insert_value (&selected, name, value);
   return g_variant_ref_sink (g_variant_dict_end (&selected));
-}
-
-static void
-remove_if_too_new (GVariant **properties, const char *name, guint level)
-{
-  GVariantDict rest;
-
-  if (*properties == NULL || level >= cluster_setting_find (CLUSTER_KIND_GROUP, name)->level)
-    return;
-  g_variant_dict_init (&rest, *properties);
-  g_variant_dict_remove (&rest, name);
-  g_variant_unref (*properties);
-  *properties = g_variant_ref_sink (g_variant_dict_end (&rest));
-}
-
-/**
- * cluster_template_checks_remove:
- * @blueprint: an application that is about to be created
- * @level: the protocol level of the cluster
- *
- * Leaves out the checks and FailoverWithoutQuorum if the cluster is too old for them.
- *
- * Returns: whether a check was left out
- */
-gboolean
-cluster_template_checks_remove (ClusterBlueprint *blueprint, guint level)
-{
-  gboolean has_removed = FALSE;
-
-  remove_if_too_new (&blueprint->properties, "FailoverWithoutQuorum", level);
-  for (guint i = 0; i < blueprint->dependents->len; i++)
-    remove_if_too_new (&((ClusterBlueprintGroup *) blueprint->dependents->pdata[i])->properties,
-                       "FailoverWithoutQuorum", level);
-  if (level >= cluster_setting_find (CLUSTER_KIND_RESOURCE, "HealthCheck")->level)
-    return FALSE;
-  for (guint i = 0; i < blueprint->resources->len; i++)
-    {
-      ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
-      g_autoptr (GVariant) all = resource->properties;
-
-      resource->properties = select_properties (all, FALSE);
-      has_removed |= g_variant_n_children (resource->properties) < g_variant_n_children (all);
-    }
-  return has_removed;
 }
 
 /* Returns: whether @pattern can expand to @value. If so, @answers gets the answers that do that. */
@@ -200,7 +155,7 @@ make_checks (const ClusterTemplate *template, const ClusterTemplateResource *fro
       const ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
 
       if (resource->from == from)
-        return select_properties (resource->properties, TRUE);
+        return select_checks (resource->properties);
     }
   return NULL;
 }

@@ -7,7 +7,6 @@ G_BEGIN_DECLS
 
 /* The common properties with which templates set up health checks and reviews. An application runs without them. */
 
-gboolean cluster_template_checks_remove (ClusterBlueprint *blueprint, guint level);
 GVariant *cluster_template_checks_find (GPtrArray *templates, const char *type, GVariant *table, GVariant *properties);
 
 G_END_DECLS

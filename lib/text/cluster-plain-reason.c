@@ -58,15 +58,6 @@ cluster_plain_reason_cannot_stop (gboolean is_stopping, const char *text)
   return is_stopping && text != NULL && *text != '\0';
 }
 
-/* Whether the result of a fence order, "DEVICE: ERROR; DEVICE: ERROR", says that @device has failed. */
-gboolean
-cluster_plain_reason_blames_device (const char *text, const char *device)
-{
-  g_autofree char *clauses = g_strconcat (SEPARATOR, text, NULL), *start = g_strconcat (SEPARATOR, device, ": ", NULL);
-
-  return strstr (clauses, start) != NULL;
-}
-
 /* Whether the command of a problem's remedy acts on all nodes. */
 gboolean
 cluster_plain_reason_is_for_all_nodes (const char *command)

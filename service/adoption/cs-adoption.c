@@ -95,7 +95,7 @@ cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
     error = g_error_new_literal (
       CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
       _ ("The cluster is in maintenance mode, so it takes over nothing. Run: cluster maintenance off"));
-  if (error != NULL || !cs_level_require (model, needs_guards ? CS_LEVEL_7 : CS_LEVEL_6, _ ("Adoption"), &error))
+  if (error != NULL || (needs_guards && !cs_level_require (model, CS_LEVEL_7, _ ("Adoption"), &error)))
     {
       cs_request_return_error (request, error);
       return NULL;

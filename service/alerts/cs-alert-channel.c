@@ -9,7 +9,6 @@
 #include "cs-alert-queue.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
-#include "cs-level.h"
 
 /*
  * Events are delivered one at a time and in order. After each, the coordinator commits the alert's cursor, and every
@@ -94,15 +93,14 @@ add_event (CsTransaction *change, CsAlert *alert, const char *severity, const ch
   g_free (message);
 }
 
-/* From protocol level 5, cs-incident-senders.c reports the problems to PagerDuty and Alertmanager. */
+/* cs-incident-senders.c reports the problems to PagerDuty and Alertmanager. */
 static void
 enqueue (CsAlertChannel *self, CsAlert *alert, GVariant *event)
 {
   gboolean is_open = cs_alert_ledger_find (self->host->client.model, alert, event) != NULL
                      || cs_alert_queue_has_problem_resolved_by (&self->queue, event);
 
-  if (!is_open && cs_alert_is_about_problem (event) && cs_alert_follows_problems (alert)
-      && cs_level_is_reached (self->host->client.model, CS_LEVEL_5))
+  if (!is_open && cs_alert_is_about_problem (event) && cs_alert_follows_problems (alert))
     self->queue.seen = MAX (self->queue.seen, cs_alert_get_event_id (event));
   else
     cs_alert_queue_offer (&self->queue, alert, event, is_open);

@@ -6,7 +6,6 @@
 #include "cs-database-cluster.h"
 #include "cs-incident-list.h"
 #include "cs-incident-senders.h"
-#include "cs-level.h"
 
 /*
  * There is one sender for each receiver. It outlives a change or the deletion of its alert until its incidents are
@@ -273,7 +272,7 @@ cs_incident_senders_run (CsIncidentSenders *self)
   cs_tree_visit (cs_model_get_tree (model), CS_RECEIVERS_FOLDER, load_sender_cb, self);
   for (guint i = 0; i < self->senders->len; i++)
     ((Sender *) self->senders->pdata[i])->list.is_used = FALSE;
-  for (guint i = 0; i < alerts->len && cs_level_is_reached (model, CS_LEVEL_5); i++)
+  for (guint i = 0; i < alerts->len; i++)
     if (cs_alert_follows_problems (alerts->pdata[i]))
       assign_sender (self, alerts->pdata[i]);
   for (guint i = self->senders->len; i-- > 0;)

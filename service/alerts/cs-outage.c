@@ -5,7 +5,6 @@
 #include <glib/gstdio.h>
 
 #include "cs-event.h"
-#include "cs-level.h"
 #include "cs-outage.h"
 
 /* The file has one GVariant in text form: the ID of the cluster, the time of the loss and its message. */
@@ -170,10 +169,9 @@ cs_outage_end (CsOutage *self)
       return;
     }
   change = cs_transaction_new ();
-  /* This node has sent the alert already, and an older coordinator would send it again. */
-  if (cs_level_is_reached (self->model, CS_LEVEL_4))
-    cs_transaction_add_event (change,
-                              new_event (self, time_us, TRUE, g_variant_new_parsed ("{'late': <'yes'>}"), message));
+  /* This node has sent the alert already. */
+  cs_transaction_add_event (change,
+                            new_event (self, time_us, TRUE, g_variant_new_parsed ("{'late': <'yes'>}"), message));
   cs_transaction_add_event (
     change, new_event (self, g_get_real_time (), FALSE, NULL, _ ("The node had lost quorum and has regained it")));
   self->is_committing = TRUE;

@@ -5,7 +5,6 @@
 
 #include "cluster-error.h"
 #include "cs-checkpoint.h"
-#include "cs-level.h"
 #include "cs-saved-state.h"
 #include "cs-traits.h"
 
@@ -93,21 +92,6 @@ save (CsModel *model, CsDatabase *database, CsResource *resource, GVariant *opti
   cs_database_submit (database, change, 0, saved_cb, invocation);
 }
 
-static gboolean
-is_supported_by_all (CsModel *model, guint level)
-{
-  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
-
-  for (guint i = 0; i < nodes->len; i++)
-    {
-      const CsNode *node = nodes->pdata[i];
-
-      if (!node->is_local && node->level < level)
-        return cs_level_is_reached (model, level);
-    }
-  return TRUE;
-}
-
 static void
 load (CsModel *model, CsResource *resource, GVariant *options, GDBusMethodInvocation *invocation)
 {
@@ -116,14 +100,7 @@ load (CsModel *model, CsResource *resource, GVariant *options, GDBusMethodInvoca
   gboolean is_owner = resource != NULL && resource->group != NULL
                       && g_str_equal (cs_group_get_owner (resource->group), cs_model_get_local_node_id (model));
   const char *guest;
-  guint level;
 
-  if (g_variant_lookup (options, "level", "u", &level) && !is_supported_by_all (model, level))
-    {
-      g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                                             _ ("not all nodes support protocol level %u"), level);
-      return;
-    }
   if (resource != NULL && g_variant_lookup (options, "stopped", "b", NULL) && cs_resource_is_started (resource))
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,

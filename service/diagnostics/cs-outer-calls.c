@@ -9,7 +9,6 @@
 #include "cs-failure-logs.h"
 #include "cs-former-values.h"
 #include "cs-journal.h"
-#include "cs-level.h"
 #include "cs-monitor-wire.h"
 #include "cs-outer-calls.h"
 #include "cs-resource-journal.h"
@@ -108,7 +107,6 @@ typedef struct
   CsRequest *request;
   GError *error;         /* (nullable): why the journal says nothing */
   char *node;            /* (nullable): the path of this node */
-  gboolean tells_cut;
   CsModel *model;        /* (nullable) */
 } LogReading;
 
@@ -182,11 +180,9 @@ resource_log_read (GObject      *source,
   gboolean is_truncated;
   g_auto(GStrv) lines = cs_resource_journal_read_finish (result, &cursor, &is_truncated, &reading->error);
 
-  if (lines != NULL && reading->tells_cut)
+  if (lines != NULL)
     cs_request_return (reading->request, g_variant_new_parsed ("(%^as, {'node': <%o>, 'cursor': <%s>, 'truncated': <%b>})",
                                                                lines, reading->node, cursor, is_truncated));
-  else if (lines != NULL)
-    cs_request_return (reading->request, g_variant_new_parsed ("(%^as, {'node': <%o>, 'cursor': <%s>})", lines, reading->node, cursor));
   else
     cs_request_return_error (reading->request, reading->error);
 }
@@ -240,8 +236,6 @@ cs_outer_calls_read_resource_log (CsOuterCalls *self,
 
       *reading = (LogReading) { g_object_ref (self->database), cs_request_ref (request), .node = g_steal_pointer (&here),
                                 .model = g_object_ref (self->model) };
-      /* Clients pass the whole result back as options, and a node of release 0.3 would refuse an unknown one. */
-      reading->tells_cut = cs_level_is_reached (self->model, CS_LEVEL_5);
       cs_former_values_read_async (self->database, resource->path, resource->revision, former_values_read, reading);
     }
 }

@@ -26,7 +26,7 @@ typedef void (*CsFencesSend) (guint32 node, gboolean is_result, GVariant *payloa
  * @id: of an order
  * @ok: it was done
  * @device: names of the devices
- * @failed: (nullable): names of the devices that failed; %NULL if the result has no such list, as before release 0.4
+ * @failed: (nullable): names of the devices that failed; %NULL if no device was asked
  * @message: what went wrong
  * @user_data: as given
  */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "cs-outage-file.h"
 #include "cs-outage-recorder.h"
 #include "cs-outage-report.h"
@@ -92,7 +91,7 @@ fill_gaps (CsService *self, gint64 now_us)
     {
       CsNode *node = nodes->pdata[i];
 
-      if (node->is_local || !cs_node_is_admitted (node) || node->level < CS_LEVEL_5
+      if (node->is_local || !cs_node_is_admitted (node)
           || !g_hash_table_add (outages->asked, g_strdup_printf ("%s %" G_GUINT64_FORMAT, node->id, node->incarnation)))
         continue;
       outages->peer = g_strdup (node->id);

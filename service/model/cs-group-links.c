@@ -6,7 +6,6 @@
 #include "cluster-error.h"
 #include "cs-clone.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-model-private.h"
 
 /*
@@ -352,7 +351,7 @@ pulls_primary (CsModel *model, CsGroup *dependent, const CsLink *link)
   CsLinkFlags tested = CS_LINK_SAME_NODE | CS_LINK_PRIMARY | CS_LINK_OPTIONAL | CS_LINK_FOLLOW_ONLY;
 
   return (link->flags & tested) == (CS_LINK_SAME_NODE | CS_LINK_PRIMARY) && cs_group_is_clone (provider)
-         && provider->primaries->len == 1 && cs_group_is_desired (dependent) && cs_level_is_reached (model, CS_LEVEL_4);
+         && provider->primaries->len == 1 && cs_group_is_desired (dependent);
 }
 
 /* Whether @link leads to a primary that it may move, directly or through plain groups. @seen has the groups that were
@@ -386,8 +385,7 @@ cs_group_links_is_tie (CsModel *model, CsGroup *dependent, const CsLink *link)
     return FALSE;
   if (is_plain (dependent))
     return is_plain (cs_model_get_group (model, link->provider)) || pulls_primary (model, dependent, link);
-  if (dependent->part != CS_PART_PRIMARY || dependent->clone->primaries->len != 1 || !cs_group_is_desired (dependent)
-      || !cs_level_is_reached (model, CS_LEVEL_5))
+  if (dependent->part != CS_PART_PRIMARY || dependent->clone->primaries->len != 1 || !cs_group_is_desired (dependent))
     return FALSE;
   seen = g_hash_table_new (NULL, NULL);
   return leads_to_primary (model, dependent, link, seen);

@@ -6,7 +6,6 @@
 #include "cs-clone.h"
 #include "cs-group-links.h"
 #include "cs-harmless.h"
-#include "cs-level.h"
 #include "cs-safety.h"
 #include "cs-traits.h"
 
@@ -45,7 +44,7 @@ is_harmless (CsModel *model, CsGroup *group, guint depth)
 gboolean
 cs_harmless_is_group (CsModel *model, CsGroup *group)
 {
-  return cs_level_is_reached (model, CS_LEVEL_6) && is_harmless (model, group->clone != NULL ? group->clone : group, 0);
+  return is_harmless (model, group->clone != NULL ? group->clone : group, 0);
 }
 
 /* A name may accompany them. Only types that declare themselves safe count. */

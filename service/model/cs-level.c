@@ -59,12 +59,6 @@ cs_level_check_key (CsModel *model, const char *key, GVariant *value, GError **e
   at = cs_property_table_find (table, parts.property);
   if (at < 0 || g_variant_equal (value, table->defaults[at]))
     return TRUE;
-  if (cs_key_is (&parts, CS_OBJECT_CLUSTER, "Detection") && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
-      && g_str_equal (g_variant_get_string (value, NULL), "cloud"))
-    return cs_level_require (model, CS_LEVEL_5, "Detection=cloud", error);
-  if (cs_key_is (&parts, CS_OBJECT_CLUSTER, "OnLeaseLost") && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
-      && g_str_equal (g_variant_get_string (value, NULL), "auto"))
-    return cs_level_require (model, CS_LEVEL_6, "OnLeaseLost=auto", error);
   if (cs_key_is (&parts, CS_OBJECT_RESOURCE, "HealthCheck") && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
       && g_str_equal (g_variant_get_string (value, NULL), CS_HEALTH_CHECK_NONE))
     return cs_level_require (model, CS_LEVEL_7, "HealthCheck=none", error);

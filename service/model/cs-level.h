@@ -5,17 +5,14 @@
 
 G_BEGIN_DECLS
 
-/* Node attributes, placement rules, group dependencies, clones, alerts and maintenance mode. */
-#define CS_LEVEL_3 3
-
-/* The features that release 0.3 added; docs/upgrade.md lists them. */
-#define CS_LEVEL_4 4
-
 /* The features that release 0.4 added. */
 #define CS_LEVEL_5 5
 
 /* The features that release 0.5 added. */
 #define CS_LEVEL_6 6
+
+/* The features of release 0.5. A database with a lower level counts as having this one. */
+#define CS_LEVEL_OLDEST 6
 
 /* The features that release 0.6 added. */
 #define CS_LEVEL_7 7

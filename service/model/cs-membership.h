@@ -10,9 +10,8 @@ G_BEGIN_DECLS
 /* In place of the id of a node. */
 #define CS_MEMBERSHIP_WITNESS "0"
 
-/* So many votes a node may have; more than one only from that level of the protocol on. */
+/* So many votes a node may have. */
 #define CS_MEMBERSHIP_VOTES_MAX CLUSTER_LIMIT_VOTES
-#define CS_MEMBERSHIP_WEIGHTS_LEVEL 2
 
 /* Wall clocks that differ by no more show the same time. */
 #define CS_MEMBERSHIP_CLOCK_SLACK_S 10

@@ -126,7 +126,7 @@ gboolean
 cs_safety_is_safe (CsModel *model, CsGroup *group)
 {
   return (group->clone != NULL ? group->clone : group)->resources->len > 0
-         && cs_safety_find_unsafe (model, group) == NULL && cs_level_is_reached (model, CS_LEVEL_5)
+         && cs_safety_find_unsafe (model, group) == NULL
          && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (model), CS_CLUSTER_ON_LEASE_LOST), "keep");
 }
 

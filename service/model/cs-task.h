@@ -13,7 +13,7 @@ typedef enum
 {
   CS_TASK_COMMAND,
   CS_TASK_REBOOT,
-  CS_TASK_DOWNLOAD, /* with apt, on a node that is in service; from protocol level 5 */
+  CS_TASK_DOWNLOAD, /* with apt, on a node that is in service */
   CS_TASK_INSTALL,  /* what was downloaded; likewise */
 } CsTaskKind;
 

@@ -6,7 +6,6 @@
 
 #include "cs-boot-time.h"
 #include "cs-copies.h"
-#include "cs-level.h"
 #include "cs-peers.h"
 #include "cs-replica.h"
 
@@ -460,13 +459,13 @@ cs_peers_note_fenced (CsPeers *self,
 }
 
 /* It is time to repeat this node's news. Returns whether to skip its complete status. A large cluster skips so many
- * that they cost no more than in a small one, unless a message is lost. Below level 6, nodes do not report a loss. */
+ * that they cost no more than in a small one, unless a message is lost. */
 gboolean
 cs_peers_skip_repeat (CsPeers *self,
                       CsModel *model)
 {
   g_autoptr(GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
-  guint n_skips = resources->len > 0 && cs_level_is_reached (model, CS_LEVEL_6) ? (resources->len - 1) / RESOURCES_PER_REPEAT : 0;
+  guint n_skips = resources->len > 0 ? (resources->len - 1) / RESOURCES_PER_REPEAT : 0;
 
   self->has_skipped = self->skips_left > 0;
   self->skips_left = self->has_skipped ? self->skips_left - 1 : n_skips;

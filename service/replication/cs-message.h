@@ -33,8 +33,8 @@ G_BEGIN_DECLS
  * @CS_MESSAGE_SNAPSHOT_CHUNK: a piece of it
  * @CS_MESSAGE_SNAPSHOT_ACK: pieces up to here arrived
  * @CS_MESSAGE_SNAPSHOT_END: that was all
- * @CS_MESSAGE_BEAT: the leader has written this beat on the witness, or a follower has seen it there (level 4)
- * @CS_MESSAGE_FORK: the sender and the receiver have committed different entries (level 6)
+ * @CS_MESSAGE_BEAT: the leader has written this beat on the witness, or a follower has seen it there
+ * @CS_MESSAGE_FORK: the sender and the receiver have committed different entries
  * @CS_MESSAGE_STATUS: what a node's resources are doing
  * @CS_MESSAGE_CALL: a request that another node is to carry out
  * @CS_MESSAGE_ANSWER: its outcome

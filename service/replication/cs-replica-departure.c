@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "cs-node.h"
 #include "cs-replica-private.h"
 
@@ -60,7 +59,7 @@ cs_replica_has_departed (CsReplica *self, guint32 node)
   const CsWanted *wanted = cs_replica_get_wanted (self, node);
   const CsPeer *peer = cs_replica_get_peer (self, node);
 
-  if (self->level < CS_LEVEL_5 || wanted == NULL || !wanted->is_stopped)
+  if (wanted == NULL || !wanted->is_stopped)
     return FALSE;
   if (node != self->node && (peer == NULL || !peer->is_present))
     return TRUE;

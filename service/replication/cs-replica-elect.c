@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "cs-replica-private.h"
 
 /* Who leads: the one whose log goes furthest, when a majority promises to listen to nobody older. */
@@ -151,7 +150,7 @@ has_lost_entries (CsReplica *self)
       if (can_promise (self, peer) && peer->last_index >= self->commit && cs_replica_is_voter (self, peer->node, peer->database))
         return FALSE;
     }
-  return self->level >= CS_LEVEL_6;
+  return TRUE;
 }
 
 /*

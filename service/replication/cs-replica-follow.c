@@ -6,7 +6,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-level.h"
 #include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
@@ -32,10 +31,7 @@ refuse_different (CsReplica *self,
                   guint64    index,
                   guint64    commit)
 {
-  if (self->level < CS_LEVEL_6)
-    cs_replica_fail (self, TRUE, g_strdup_printf (_("entry %" PRIu64 " of the cluster database is committed on this node, but the coordinator has a different entry"),
-                                                  index));
-  else if (index <= commit || self->seen_epoch <= self->promised)
+  if (index <= commit || self->seen_epoch <= self->promised)
     cs_replica_fork_prove (self, cs_replica_get_peer (self, self->leader));
   else
     cs_replica_candidate (self, CS_REASON_SUSPECT);
@@ -128,7 +124,7 @@ take_entries (CsReplica    *self,
       previous = entry->index;
     }
   /* Nothing could be compared, so the entries may belong to another history. */
-  if (self->level >= CS_LEVEL_6 && MAX (self->match, previous) < self->log.base_index)
+  if (MAX (self->match, previous) < self->log.base_index)
     {
       if (self->now.monotonic_us >= self->stated_at + self->timing.state_us / 5)
         cs_replica_send_state (self, 0);

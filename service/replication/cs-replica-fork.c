@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "cs-level.h"
 #include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
@@ -75,7 +74,7 @@ tell (CsReplica *self, CsPeer *peer)
 static gboolean
 was_forced_apart (CsReplica *self, CsPeer *peer)
 {
-  return self->level >= CS_LEVEL_6 && peer->has_state && self->generation > 0 && peer->generation == self->generation
+  return peer->has_state && self->generation > 0 && peer->generation == self->generation
          && g_strcmp0 (peer->lineage, self->lineage) != 0;
 }
 
@@ -128,7 +127,7 @@ cs_replica_fork_compare (CsReplica *self, CsPeer *peer, GVariant *commit_hash)
   const guint8 *hash = g_variant_get_fixed_array (commit_hash, &length, 1);
   gboolean differs;
 
-  if (self->level < CS_LEVEL_6 || length != CS_ENTRY_HASH_SIZE || peer->generation != self->generation
+  if (length != CS_ENTRY_HASH_SIZE || peer->generation != self->generation
       || !g_str_equal (peer->lineage, self->lineage))
     return;
   differs = (entry != NULL || peer->commit == self->log.base_index)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "cs-replica-private.h"
 
 /*
@@ -79,8 +78,6 @@ cs_replica_check_witness (CsReplica *self, const GArray *blocks)
   CsReplicaWitness *witness = &self->witness;
   CsWitnessBlock own = find_block (blocks, self->node);
 
-  if (self->level < CS_LEVEL_4)
-    return;
   if (went_back (witness->blocks, blocks))
     {
       witness->doubt = CS_WITNESS_RESTORED;

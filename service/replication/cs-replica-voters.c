@@ -111,10 +111,9 @@ static guint
 get_wanted_votes (CsReplica *self,
                   guint32    node)
 {
-  guint most = self->level >= CS_MEMBERSHIP_WEIGHTS_LEVEL ? CS_MEMBERSHIP_VOTES_MAX : 1;
   const CsWanted *wanted = cs_replica_get_wanted (self, node);
 
-  return wanted != NULL ? MIN (wanted->votes, most) : 0;
+  return wanted != NULL ? MIN (wanted->votes, CS_MEMBERSHIP_VOTES_MAX) : 0;
 }
 
 /* The peer is present and has nearly the whole log. */

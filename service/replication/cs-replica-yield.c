@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "cs-replica-private.h"
 
 /*
@@ -25,7 +24,7 @@ get_rival (CsReplica *self)
 {
   const CsVoter *own = cs_voters_lookup (self->voters, self->node);
 
-  if (self->level < CS_LEVEL_4 || self->view == NULL || own == NULL || self->voters->voters->len != 3
+  if (self->view == NULL || own == NULL || self->voters->voters->len != 3
       || !cs_replica_witness_votes (self))
     return NULL;
   for (guint i = 0; i < self->voters->voters->len; i++)

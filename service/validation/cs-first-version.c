@@ -5,7 +5,6 @@
 
 #include "cs-clone.h"
 #include "cs-configuration-calls.h"
-#include "cs-level.h"
 #include "cs-round-differences.h"
 
 /* Adds to the plan of Resource.AddCheckpoint what the first version replaces on the other nodes. */
@@ -130,14 +129,8 @@ void
 cs_first_version_plan (const CsRoundHost *host, CsRequest *request, GVariant *result)
 {
   CsResource *resource;
-  CsNodeRound *round;
+  CsNodeRound *round = cs_node_round_new (host, request, &resource);
 
-  if (!cs_level_is_reached (cs_engine_get_model (host->engine), CS_LEVEL_6))
-    {
-      cs_request_return (request, result);
-      return;
-    }
-  round = cs_node_round_new (host, request, &resource);
   if (round == NULL)
     return;
   round->held = g_variant_ref (result);

@@ -7,7 +7,6 @@
 #include "cs-clone.h"
 #include "cs-group-links.h"
 #include "cs-hand-back.h"
-#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-traits.h"
@@ -406,8 +405,7 @@ cs_hand_back_begin (CsModel *model, CsRequest *request, CsForwardHandle carry_ou
   g_autoptr (GError) error = NULL;
   HandBack *self;
 
-  if (!cs_level_require (model, CS_LEVEL_6, _ ("Deleting a group that keeps running"), &error)
-      || !check_dependents (model, cs_model_get_group (model, request->object_id), &error))
+  if (!check_dependents (model, cs_model_get_group (model, request->object_id), &error))
     {
       cs_request_return_error (request, error);
       return;

@@ -7,7 +7,6 @@
 #include "cs-clone.h"
 #include "cs-drift.h"
 #include "cs-event.h"
-#include "cs-level.h"
 #include "cs-node-round.h"
 #include "cs-reviews.h"
 #include "cs-rules.h"
@@ -65,7 +64,7 @@ cs_node_round_new (const CsRoundHost *host, CsRequest *request, CsResource **res
   else if (request->expect_revision != 0 && (*resource)->revision > request->expect_revision)
     error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("“%s” has changed since the expected revision"),
                          cs_resource_get_name (*resource));
-  if (error != NULL || !cs_level_require (model, CS_LEVEL_5, _ ("Reloading or comparing a configuration"), &error))
+  if (error != NULL)
     {
       cs_request_return_error (request, error);
       return NULL;

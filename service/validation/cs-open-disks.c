@@ -11,7 +11,6 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-reviews.h"
-#include "cs-saved-state.h"
 #include "cs-unfenced.h"
 
 /* Asks every node which disks its guests have open, on behalf of a module. The module compares them. */
@@ -80,27 +79,6 @@ add_node (Poll *self, CsResource *resource, CsNode *node, const char *state, con
   g_variant_builder_add_parsed (&self->nodes, "{'name': <%s>, 'address': <%s>, 'target': <%b>, 'state': <%s>, %s: %v}",
                                 cs_node_get_name (node), addresses[0] != NULL ? addresses[0] : cs_node_get_name (node),
                                 is_target, state, key, detail);
-}
-
-/* A node of an earlier release does not know the question. The saved state has the devices of its clustered guests. */
-static GVariant *
-list_saved_guests (CsModel *model, CsResource *resource, const CsNode *node)
-{
-  GVariantBuilder guests = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-
-  for (guint i = 0; i < resource->type->resources->len; i++)
-    {
-      CsResource *other = resource->type->resources->pdata[i];
-      GVariant *state = cs_saved_state_look_up (model, other->id, NULL);
-      const char *uuid = cs_saved_state_get_guest (state), *name, *devices;
-
-      if (uuid != NULL && other != resource && other->group != NULL && !cs_resource_state_is_down (other->state)
-          && g_str_equal (cs_group_get_owner (other->group), node->id) && g_variant_lookup (state, "name", "&s", &name)
-          && (g_variant_lookup (state, "devices", "&s", &devices)
-              || g_variant_lookup (state, "definition", "&s", &devices)))
-        g_variant_builder_add_parsed (&guests, "{'name': <%s>, 'uuid': <%s>, 'devices': <%s>}", name, uuid, devices);
-    }
-  return g_variant_builder_end (&guests);
 }
 
 /* A summary shows only the remedy, so that must make sense without the cause. */
@@ -174,11 +152,7 @@ take_answer_cb (const CsRoundAnswer *answer, gpointer user_data)
       g_hash_table_insert (self->owner->answers, dup_key (self, node), g_memdup2 (&last, sizeof last));
       add_node (self, resource, node, "answered", "guests", guests);
     }
-  else if (!GPOINTER_TO_INT (answer->subject))
-    return;
-  else if (g_error_matches (answer->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    add_node (self, resource, node, "answered", "guests", list_saved_guests (model, resource, node));
-  else
+  else if (GPOINTER_TO_INT (answer->subject))
     add_silent_node (self, resource, node, answer->error);
 }
 

@@ -5,7 +5,6 @@
 
 #include "cluster-error.h"
 #include "cs-configuration-calls.h"
-#include "cs-level.h"
 #include "cs-round-differences.h"
 
 /* Resource.ResolveCheckpoint, and Resource.Sync with the option `checkpoint`, which can also return a plan. The
@@ -116,9 +115,7 @@ check (CsNodeRound *round, GError **error)
                  _ ("The node is down or is not a possible owner of “%s”, so its checkpoints cannot be used"),
                  round->name);
   else
-    return !g_str_equal (round->request->method, "Sync")
-           || cs_level_require (cs_engine_get_model (round->host.engine), CS_LEVEL_6, _ ("A plan for a checkpoint"),
-                                error);
+    return TRUE;
   return FALSE;
 }
 

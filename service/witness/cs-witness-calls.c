@@ -7,7 +7,6 @@
 #include "cluster-error.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
-#include "cs-level.h"
 #include "cs-witness-calls.h"
 
 /* What a node asks another for; it is no method of the bus. */
@@ -428,9 +427,7 @@ cs_witness_calls_set (CsWitnessCalls *self,
   else if (!cs_database_is_synced (self->database)) /* it would not know the witness that there is, and overwrite it */
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("This node has not caught up with the "
                                                                            "cluster yet. Try again, or use another node"));
-  else if (g_str_equal (kind, "server"))
-    cs_level_require (self->model, CS_LEVEL_4, "witness server", &error);
-  else if (!g_str_equal (kind, "none") && !g_str_equal (kind, "disk"))
+  else if (!g_str_equal (kind, "server") && !g_str_equal (kind, "none") && !g_str_equal (kind, "disk"))
     error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                          _("“%s” is not a witness type. Use “server”, “disk” or “none”. A file on a share that all nodes mount "
                            "counts as a disk"), kind);

@@ -16,7 +16,7 @@ static void
 set_update (const char *state, const char *steps)
 {
   g_autofree char *values = g_strdup_printf (
-    "{'ProtocolLevel': <uint32 4>, 'LastUpdate': <{'kind': <'update'>, 'state': <'%s'>, 'user': <'anna'>, 'steps': <[%s]>}>}",
+    "{'LastUpdate': <{'kind': <'update'>, 'state': <'%s'>, 'user': <'anna'>, 'steps': <[%s]>}>}",
     state, steps);
 
   window_fixture_set ("/org/cluster/Cluster", "org.cluster.Cluster", values);
@@ -79,17 +79,6 @@ write_output (const char *text)
 {
   fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Node.ReadUpdateLog', <(%s,)>)", text));
 }
-
-START_TEST (test_older_cluster)
-{
-  AdminWindow *window = window_fixture_open ();
-
-  window_fixture_wait_for (window, "web");
-  window_fixture_show (window, "sequences");
-  window_fixture_wait_for (window, "need Cluster Server 0.3");
-  ck_assert (!g_action_group_get_action_enabled (G_ACTION_GROUP (window), "update"));
-}
-END_TEST
 
 START_TEST (test_failure_is_plain_text)
 {
@@ -207,7 +196,6 @@ main (void)
   Suite *suite = suite_create ("administrator-progress");
   TCase *tcase = fixture_add_case (suite, "progress");
 
-  tcase_add_test (tcase, test_older_cluster);
   tcase_add_test (tcase, test_failure_is_plain_text);
   tcase_add_test (tcase, test_node_without_its_command_is_not_done);
   tcase_add_test (tcase, test_updated_node_is_done_without_its_check);

@@ -8,7 +8,6 @@
 #include "cs-alert-ledger.h"
 #include "cs-alert-queue.h"
 #include "cs-event.h"
-#include "cs-level.h"
 
 #define CURSOR_KEY CS_DELIVERIES_FOLDER "a1/Cursor"
 
@@ -42,8 +41,8 @@ offer (CsAlertChannel *channel, guint64 id, const char *kind, const char *proble
   cs_alert_channel_offer (channel, event);
 }
 
-/* From level 5, other code reports problems to PagerDuty. That code does not know the incidents in the queue. */
-START_TEST (a_queued_incident_is_resolved_after_the_level_has_risen)
+/* Other code reports problems to PagerDuty. That code does not know the incidents in the queue. */
+START_TEST (a_queued_incident_is_resolved_after_the_format_has_changed)
 {
   g_autoptr (CsModel) model = cs_model_new ("1");
   CsTree *tree = cs_model_get_tree (model);
@@ -51,14 +50,13 @@ START_TEST (a_queued_incident_is_resolved_after_the_level_has_risen)
   CsAlertChannel *channel;
 
   cs_tree_set (tree, "/alerts/a1/Name", g_variant_new_string ("pager"), 1);
-  cs_tree_set (tree, "/alerts/a1/Format", g_variant_new_string ("pagerduty"), 1);
   cs_tree_set (tree, CURSOR_KEY, g_variant_new_uint64 (0), 1);
   cs_model_load (model, 1);
   channel = cs_alert_channel_new (&host, cs_model_get_alert (model, "a1"));
 
-  cs_level_set (model, CS_LEVEL_4);
   offer (channel, 1, "problem-raised", "node-down:n2");
-  cs_level_set (model, CS_LEVEL_5);
+  cs_tree_set (tree, "/alerts/a1/Format", g_variant_new_string ("pagerduty"), 2);
+  cs_model_load (model, 2);
   offer (channel, 2, "problem-raised", "node-down:n3");
   offer (channel, 3, "problem-resolved", "node-down:n3");
   offer (channel, 4, "problem-resolved", "node-down:n2");
@@ -83,7 +81,7 @@ main (void)
   SRunner *runner = srunner_create (suite);
   int failed;
 
-  tcase_add_test (all, a_queued_incident_is_resolved_after_the_level_has_risen);
+  tcase_add_test (all, a_queued_incident_is_resolved_after_the_format_has_changed);
   suite_add_tcase (suite, all);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);

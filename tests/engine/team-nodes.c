@@ -81,7 +81,6 @@ membership_of (Team     *self,
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->nodes[i].has_vote)
       cs_membership_add_voter (membership, self->nodes[i].number, self->nodes[i].weight);
-  membership->level = self->level;
   membership->has_witness = self->has_witness;
   for (guint i = 0; i < membership->members->len; i++)
     {

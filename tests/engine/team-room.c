@@ -11,7 +11,6 @@ team_room_begin (guint n_nodes)
   team = team_new (n_nodes);
   team->trace = g_getenv ("TEAM_TRACE") != NULL ? g_string_new (NULL) : NULL;
   team->has_guests = team->has_probes = TRUE;
-  team->level = 4;
   team_start_all (team);
   for (guint i = 1; i <= n_nodes; i++)
     {

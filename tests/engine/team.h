@@ -255,7 +255,6 @@ struct _Team
   gboolean has_leases;    /* FALSE: a deliberate fault: they never end */
   gboolean has_witness;   /* it votes, and everybody reaches it */
   guint lacks_witness;    /* except the node with this number */
-  guint level;            /* of the protocol */
   guint device_wait_ms;   /* of a quorum device */
   guint lead_ms;          /* watchdogs are not fed for this long before the deadline */
   guint detection_ms;     /* as the engines are told */

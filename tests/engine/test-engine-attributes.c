@@ -3,7 +3,6 @@
 
 #include "cs-attribute-watch.h"
 #include "cs-attributes.h"
-#include "cs-level.h"
 #include "team-check.h"
 
 /* Node attributes, and the placement rules that read them. */
@@ -200,20 +199,6 @@ START_TEST (bad_input_is_refused)
 }
 END_TEST
 
-START_TEST (an_old_cluster_refuses_attributes_and_rules)
-{
-  team_begin (3);
-  team_make (team, "web", 1);
-  cs_level_set (model (), 2);
-  ck_assert_refused (try_set ("n1", "a", "1", REBOOT), CLUSTER_ERROR_INCOMPATIBLE);
-  ck_assert_ptr_nonnull (strstr (team_last_error (team), "cluster cluster raise-level"));
-  ck_assert_refused (team_do (team, 1, "group:web", "SetProperties",
-                              g_variant_new_parsed ("({'PlacementRules': <['require a = 1']>},)"), NULL),
-                     CLUSTER_ERROR_INCOMPATIBLE);
-  team_set ("group:web", "{'PlacementRules': <@as []>}");
-}
-END_TEST
-
 START_TEST (a_flapping_attribute_is_recorded_again_after_a_rest)
 {
   CsEngine *engine;
@@ -371,7 +356,6 @@ main (void)
     a_write_can_require_the_old_value,
     two_nodes_cannot_mark_each_other,
     bad_input_is_refused,
-    an_old_cluster_refuses_attributes_and_rules,
     a_flapping_attribute_is_recorded_again_after_a_rest,
     a_group_follows_a_mandatory_rule,
     a_group_leaves_an_unhealthy_node,

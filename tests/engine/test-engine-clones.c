@@ -3,7 +3,6 @@
 
 #include "cluster-error.h"
 #include "cs-clone.h"
-#include "cs-level.h"
 #include "team-clones.h"
 
 /* Instances of clones, their settings, and what the cluster says about them. */
@@ -167,22 +166,6 @@ START_TEST (an_offline_group_becomes_a_clone_and_back)
 }
 END_TEST
 
-START_TEST (a_volume_waits_for_the_end_of_an_upgrade)
-{
-  g_autoptr (GVariant) volume = g_variant_ref_sink (g_variant_new_parsed ("('data', 'volume', @a{sv} {}, @a{sv} {})"));
-
-  team = team_new (3);
-  team_add_type (team, "{'Name': <'volume'>, 'Module': <'/v.so'>, 'CanPromote': <true>, "
-                       "'Traits': <{'DirectoriesProperty': 'Directories'}>}");
-  team_start_all (team);
-  cs_level_set (team->nodes[0].model, CS_LEVEL_5);
-  team_clone ("mail", 2, 1);
-  ck_assert_refused (team_do (team, 1, "group:mail", "CreateResource", volume, NULL), CLUSTER_ERROR_INCOMPATIBLE);
-  cs_level_set (team->nodes[0].model, CS_LEVEL_6);
-  ck_assert_fine (team_do (team, 1, "group:mail", "CreateResource", volume, NULL));
-}
-END_TEST
-
 int
 main (void)
 {
@@ -195,7 +178,6 @@ main (void)
     settings_that_contradict_each_other_are_refused,
     names_stay_while_scores_are_written_under_them,
     an_offline_group_becomes_a_clone_and_back,
-    a_volume_waits_for_the_end_of_an_upgrade,
   };
 
   return team_check_run ("clones", tests, G_N_ELEMENTS (tests));

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "cs-phase.h"
 #include "team-links.h"
 
@@ -309,8 +308,6 @@ START_TEST (bad_requests_are_refused)
   ck_assert_fine (team_ask ("web", "Online"));
   team_run (team, 1000);
   ck_assert_refused (team_depend ("web", "app", NULL), CLUSTER_ERROR_INVALID_STATE);
-  cs_level_set (team->nodes[0].model, 2);
-  ck_assert_refused (team_depend ("web", "db", OPTIONAL), CLUSTER_ERROR_INCOMPATIBLE);
 }
 END_TEST
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "team-links.h"
 
 /* The limits of followers, displacement and preferred providers. The scenarios show the ordinary cases. */
@@ -181,19 +180,6 @@ START_TEST (a_stray_copy_of_a_follower_moves_no_primary)
 }
 END_TEST
 
-START_TEST (level_3_neither_pulls_nor_displaces)
-{
-  begin_follower ();
-  add_rivals ();
-  for (guint i = 0; i < team->n_nodes; i++)
-    cs_level_set (team->nodes[i].model, CS_LEVEL_3);
-  ban_follower ("n2");
-  ck_assert_primaries ("db-0", "n2");
-  ck_assert_refused (team_move ("prod", "n2"), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
-  ck_assert_refused (team_depend ("prod", "db", PREFER), CLUSTER_ERROR_INCOMPATIBLE);
-}
-END_TEST
-
 START_TEST (a_displacement_is_planned)
 {
   g_autofree char *steps = NULL;
@@ -290,7 +276,6 @@ main (void)
     a_provider_is_not_pulled_straight_back_to_where_it_failed,
     the_primary_fails_back_with_its_follower,
     a_stray_copy_of_a_follower_moves_no_primary,
-    level_3_neither_pulls_nor_displaces,
     a_displacement_is_planned,
     a_group_that_starts_nowhere_displaces_its_rival_once,
     a_group_moves_on_if_its_rival_cannot_stop,

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "cs-engine-state.h"
-#include "cs-level.h"
 #include "cs-migration-record.h"
 #include "cs-probe-triggers.h"
 #include "cs-probe-wait.h"
@@ -42,14 +41,12 @@ expect_failure (const char *text)
 }
 
 static void
-begin (guint level)
+begin (void)
 {
   g_clear_pointer (&team, team_free);
   team = team_new (3);
   team->has_guests = TRUE;
   team_start_all (team);
-  for (guint i = 0; i < team->n_nodes; i++)
-    cs_level_set (team->nodes[i].model, level);
   team_make (team, "vm", 0);
   add_resource ("guest", "guest");
   team_set ("resource:guest", "{'PendingTimeoutMs': <uint32 5000>}");
@@ -65,7 +62,7 @@ move (const char *options)
 static CsJob *
 begin_endless_move (void)
 {
-  begin (CS_LEVEL_4);
+  begin ();
   team->nodes[0].transfer_fault = TRANSFER_IS_ENDLESS;
   ck_assert_fine (move (NULL));
   team_run (team, 1000);
@@ -100,7 +97,7 @@ END_TEST
 
 START_TEST (jobs_report_why_a_guest_stayed)
 {
-  begin (CS_LEVEL_4);
+  begin ();
   team->nodes[0].transfer_fault = TRANSFER_BREAKS;
   ck_assert_fine (move (NULL));
   expect_failure ("cluster move vm n2 --cold");
@@ -121,7 +118,7 @@ START_TEST (a_move_succeeds_if_only_the_monitor_dies_after_the_arrival)
   CsResource *guest;
   CsEngine *target;
 
-  begin (CS_LEVEL_4);
+  begin ();
   guest = team_group (team, 2, "vm")->resources->pdata[0];
   target = team->nodes[1].engine;
   ck_assert_fine (move (NULL));
@@ -188,7 +185,7 @@ END_TEST
 
 START_TEST (a_drain_tries_another_node_when_the_target_refuses)
 {
-  begin (CS_LEVEL_4);
+  begin ();
   team->nodes[1].is_hypervisor_down = TRUE;
   ck_assert_fine (team_do (team, 3, "node:n1", "Pause", NULL, "{'drain': <true>}"));
   expect_unharmed ("n3");
@@ -199,13 +196,13 @@ END_TEST
 
 START_TEST (a_shutdown_tries_every_node_before_it_stops_a_guest)
 {
-  begin (CS_LEVEL_4);
+  begin ();
   team->nodes[1].is_hypervisor_down = TRUE;
   cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
   team_flush (&team->nodes[0]);
   expect_unharmed ("n3");
 
-  begin (CS_LEVEL_4);
+  begin ();
   team->nodes[0].transfer_fault = TRANSFER_BREAKS;
   cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
   team_flush (&team->nodes[0]);
@@ -226,7 +223,7 @@ END_TEST
 
 START_TEST (the_plan_says_how_the_guest_moves)
 {
-  begin (CS_LEVEL_4);
+  begin ();
   ck_assert_fine (move ("{'plan': <true>}"));
   ck_assert (result_has ("'migrate'") && !result_has ("'offline'"));
   ck_assert_fine (move ("{'plan': <true>, 'cold': <true>}"));
@@ -239,18 +236,6 @@ START_TEST (the_plan_says_how_the_guest_moves)
   add_resource ("disk", "app");
   ck_assert_fine (move ("{'plan': <true>}"));
   ck_assert (!result_has ("'migrate'") && result_has ("cannot migrate live"));
-}
-END_TEST
-
-START_TEST (below_level_4_only_a_cold_move_works)
-{
-  begin (CS_LEVEL_3);
-  ck_assert_refused (move (NULL), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
-  ck_assert_fine (team_do (team, 3, "node:n1", "Pause", NULL, "{'drain': <true>}"));
-  expect_failure ("raise-level");
-  ck_assert_fine (move ("{'cold': <true>}"));
-  team_run (team, 2000);
-  ck_assert_runs_on ("guest", "n2");
 }
 END_TEST
 
@@ -269,7 +254,7 @@ END_TEST
 
 START_TEST (a_drain_tries_another_node_when_the_target_is_lost)
 {
-  begin (CS_LEVEL_4);
+  begin ();
   team->nodes[0].transfer_fault = TRANSFER_IS_ENDLESS;
   ck_assert_fine (team_do (team, 3, "node:n1", "Pause", NULL, "{'drain': <true>}"));
   team_run (team, 1000);
@@ -331,11 +316,7 @@ request_move (const char *nodes, const char *degradation)
 
 START_TEST (a_guest_migrates_only_to_a_node_that_its_module_names)
 {
-  begin (CS_LEVEL_5);
-  request_move ("n3", "outage");
-  expect_unharmed ("n1");
-
-  begin (CS_LEVEL_6);
+  begin ();
   request_move ("n7", "outage");
   expect_unharmed ("n1");
   ck_assert_fine (team_do (team, 1, "group:vm", "Hold", NULL, NULL));
@@ -348,7 +329,7 @@ END_TEST
 
 START_TEST (a_requested_move_reboots_only_after_two_failed_migrations_in_an_outage)
 {
-  begin (CS_LEVEL_6);
+  begin ();
   team->nodes[0].transfer_fault = TRANSFER_BREAKS;
   request_move ("n3", "outage");
   team_run (team, 60000);
@@ -379,7 +360,6 @@ main (void)
     a_move_back_to_the_source_cancels,
     canceling_an_online_job_spares_a_resuming_guest,
     the_plan_says_how_the_guest_moves,
-    below_level_4_only_a_cold_move_works,
     a_migrating_guest_cannot_be_changed,
     a_drain_tries_another_node_when_the_target_is_lost,
     a_guest_migrates_only_to_a_node_that_its_module_names,

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "team-clones.h"
 
 /* Maintenance mode of a group and of the whole cluster. */
@@ -214,16 +213,6 @@ START_TEST (roles_change_only_after_the_mode)
 }
 END_TEST
 
-START_TEST (older_clusters_refuse_the_mode)
-{
-  begin (0);
-  cs_level_set (team->nodes[0].model, 2);
-  for (guint i = 0; i < G_N_ELEMENTS (scopes); i++)
-    ck_assert_int_ne (team_do (team, 1, scopes[i], "SetMaintenance", g_variant_new ("(b)", TRUE), NULL), -1);
-  set_mode ("resource:web-0", TRUE);
-}
-END_TEST
-
 int
 main (void)
 {
@@ -236,7 +225,6 @@ main (void)
     an_isolated_node_stops_if_others_need_no_proof,
     a_shutdown_leaves_the_resources_running,
     roles_change_only_after_the_mode,
-    older_clusters_refuse_the_mode,
   };
 
   return team_check_run ("maintenance mode", tests, G_N_ELEMENTS (tests));

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include "cs-doubt.h"
-#include "cs-level.h"
 #include "cs-proof.h"
 #include "team-check.h"
 #include "team-problems.h"
@@ -12,13 +11,10 @@
 #define LONG_RUN_MS 90000
 
 static void
-begin (guint level)
+begin (void)
 {
   team = team_new (3);
-  team->level = level;
   team_start_all (team);
-  for (guint i = 0; i < team->n_nodes; i++)
-    cs_level_set (team->nodes[i].model, level);
   team_online ("web", 1);
   team_run (team, LONG_RUN_MS);
 }
@@ -66,7 +62,7 @@ assert_explained (const char *object, const char *words)
 
 START_TEST (a_move_records_the_end_of_the_run)
 {
-  begin (4);
+  begin ();
   move_to ("n2");
   team_run (team, 2 * 60 * 1000);
   ck_assert_int_gt (last_ran ("2"), last_ran ("1"));
@@ -77,7 +73,7 @@ END_TEST
 
 START_TEST (only_an_early_failure_ends_the_proof)
 {
-  begin (4);
+  begin ();
   team_prefer ("web", "/org/cluster/node/1", "/org/cluster/node/2");
   for (guint number = 1; number <= 2; number++)
     {
@@ -93,7 +89,7 @@ END_TEST
 
 START_TEST (a_restart_does_not_renew_the_proof)
 {
-  begin (4);
+  begin ();
   move_to ("n2");
   team_fail (team, 2, "web-0");
   team_run (team, 5000);
@@ -107,7 +103,7 @@ START_TEST (a_fenced_node_ran_until_it_was_lost)
 {
   gint64 lost_us;
 
-  begin (4);
+  begin ();
   team_add_fencing ();
   assert_explained ("node:n1", "Fencing of node “n1” is untried");
   team->fence_boot_ms = 0;
@@ -122,7 +118,7 @@ END_TEST
 
 START_TEST (fencing_an_idle_node_is_recorded)
 {
-  begin (4);
+  begin ();
   team_add_fencing ();
   team->fence = FENCE_LIES;
   ck_assert_fine (team_do (team, 3, "node:n2", "Fence", NULL, NULL));
@@ -136,7 +132,7 @@ END_TEST
 
 START_TEST (the_agent_may_answer_after_the_node_is_down)
 {
-  begin (4);
+  begin ();
   team_add_fencing ();
   team->fence_ms = 10000;
   ck_assert_fine (team_do (team, 3, "node:n2", "Fence", NULL, NULL));
@@ -184,7 +180,7 @@ START_TEST (a_failed_record_is_written_again)
 {
   gint64 isolated_us;
 
-  begin (4);
+  begin ();
   move_to ("n2");
   team_run (team, LONG_RUN_MS);
   isolated_us = team->now.wall_us;
@@ -200,7 +196,7 @@ END_TEST
 
 START_TEST (an_exposed_lie_is_no_fencing)
 {
-  begin (4);
+  begin ();
   team_add_fencing ();
   team->fence = FENCE_LIES;
   team->is_taken_over = TRUE;
@@ -215,7 +211,7 @@ END_TEST
 
 START_TEST (a_confirmation_is_no_fencing)
 {
-  begin (4);
+  begin ();
   team_power_off (team, 1);
   team_run (team, LONG_RUN_MS);
   ck_assert_fine (team_do (team, 3, "node:n1", "ConfirmDown", NULL, TEAM_CONFIRM));
@@ -224,19 +220,11 @@ START_TEST (a_confirmation_is_no_fencing)
 }
 END_TEST
 
-START_TEST (older_levels_record_nothing)
-{
-  begin (3);
-  move_to ("n2");
-  ck_assert_int_eq (last_ran ("1") + last_ran ("2"), 0);
-}
-END_TEST
-
 START_TEST (the_records_are_deleted_with_the_group)
 {
   g_autofree char *key = NULL;
 
-  begin (4);
+  begin ();
   key = g_strconcat (CS_LAST_RAN_FOLDER, team_group (team, 3, "web")->id, "/1", NULL);
   ck_assert_fine (team_do (team, 3, "group:web", "Offline", NULL, NULL));
   team_run (team, 2000);
@@ -253,7 +241,7 @@ main (void)
   const TTest *const tests[] = { a_move_records_the_end_of_the_run,  only_an_early_failure_ends_the_proof,
                                  a_restart_does_not_renew_the_proof, a_fenced_node_ran_until_it_was_lost,
                                  an_exposed_lie_is_no_fencing,       a_confirmation_is_no_fencing,
-                                 older_levels_record_nothing,        the_records_are_deleted_with_the_group,
+                                 the_records_are_deleted_with_the_group,
                                  fencing_an_idle_node_is_recorded,   the_agent_may_answer_after_the_node_is_down,
                                  a_failed_record_is_written_again,   each_fencing_has_one_event };
 

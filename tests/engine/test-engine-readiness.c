@@ -52,7 +52,7 @@ START_TEST (an_acknowledgement_does_not_replace_a_vote)
 }
 END_TEST
 
-START_TEST (one_of_two_nodes_needs_the_witness_only_if_it_keeps_its_vote)
+START_TEST (one_of_two_nodes_needs_no_witness_for_a_clean_shutdown)
 {
   g_autofree char *obstacle = NULL, *plan = NULL;
 
@@ -60,10 +60,6 @@ START_TEST (one_of_two_nodes_needs_the_witness_only_if_it_keeps_its_vote)
   expect ("n2", NULL, NULL);
   team->has_witness = TRUE;
   team->lacks_witness = 1;
-  team_view (team);
-  team_run (team, 1000);
-  expect ("n2", NULL, "lose quorum");
-  team->level = 5;
   team_view (team);
   team_run (team, 1000);
   expect ("n2", NULL, NULL);
@@ -347,7 +343,7 @@ main (void)
 {
   const TTest *const tests[] = {
     an_acknowledgement_does_not_replace_a_vote,
-    one_of_two_nodes_needs_the_witness_only_if_it_keeps_its_vote,
+    one_of_two_nodes_needs_no_witness_for_a_clean_shutdown,
     the_groups_must_fit_together,
     a_group_that_cannot_leave_is_an_obstacle_while_it_runs,
     a_guest_must_not_restart,

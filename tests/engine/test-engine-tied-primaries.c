@@ -3,7 +3,6 @@
 
 #include "cs-due.h"
 #include "cs-forecast.h"
-#include "cs-level.h"
 #include "team-links.h"
 
 /* Primaries that must share a node. The group "app" needs the primaries of the clones "data" and "logs". */
@@ -277,9 +276,9 @@ START_TEST (each_clone_is_first_promoted_where_its_score_is_best)
 }
 END_TEST
 
-START_TEST (a_provider_stays_for_follow_only_a_hold_and_level_4)
+START_TEST (a_provider_stays_for_follow_only_and_a_hold)
 {
-  for (guint i = 0; i < 3; i++)
+  for (guint i = 0; i < 2; i++)
     {
       begin (DIRECT);
       if (i == 0)
@@ -287,8 +286,6 @@ START_TEST (a_provider_stays_for_follow_only_a_hold_and_level_4)
           "logs", "data", "{'same-node': <true>, 'primary': <true>, 'for-primary': <true>, 'follow-only': <true>}"));
       if (i == 1)
         ck_assert_fine (team_ask ("data", "Hold"));
-      for (guint j = 0; j < team->n_nodes && i == 2; j++)
-        cs_level_set (team->nodes[j].model, CS_LEVEL_4);
       break_volume (1, "logs-0");
       team_run (team, 5000);
       ck_assert_primaries ("data-0", "n1");
@@ -489,7 +486,7 @@ main (void)
     a_drain_moves_all_to_a_node_that_suits_all,
     after_a_node_loss_equal_scores_need_no_switchover,
     each_clone_is_first_promoted_where_its_score_is_best,
-    a_provider_stays_for_follow_only_a_hold_and_level_4,
+    a_provider_stays_for_follow_only_and_a_hold,
     explain_names_the_other_primary,
     a_drain_does_not_wait_for_a_promotion_that_is_blocked,
     the_forecast_of_a_node_loss_comes_true,

@@ -4,7 +4,6 @@
 #include "cs-checkpoint.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
-#include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-protection.h"
 #include "cs-safety.h"
@@ -273,24 +272,6 @@ START_TEST (a_slow_fence_device_is_not_awaited)
 }
 END_TEST
 
-START_TEST (level_5_awaits_the_first_attempt_at_fencing)
-{
-  begin ();
-  for (guint i = 0; i < team->n_nodes; i++)
-    cs_level_set (team->nodes[i].model, CS_LEVEL_5);
-  add_fence_device ();
-  team->fence_ms = 3000;
-  team->fence = FENCE_FAILS;
-  team_power_off (team, 2);
-  team_run (team, 2500);
-  ck_assert_uint_eq (team->fences, 1);
-  ck_assert_owner ("vip", "n2");
-  team_run (team, 2000);
-  assert_taken_over ();
-  ck_assert_str_eq (get_membership ("2"), "lost");
-}
-END_TEST
-
 START_TEST (a_copy_that_outlives_its_lease_needs_fencing)
 {
   begin ();
@@ -417,7 +398,6 @@ main (void)
     a_node_that_returns_stops_its_copy_and_rejoins,
     a_stop_ends_in_the_turn_in_which_the_group_returns,
     a_slow_fence_device_is_not_awaited,
-    level_5_awaits_the_first_attempt_at_fencing,
     a_copy_that_outlives_its_lease_needs_fencing,
     a_restart_of_corosync_moves_nothing,
     an_isolated_node_knows_that_a_safe_group_may_run_elsewhere,

@@ -23,7 +23,6 @@ static void
 begin (const char *votes)
 {
   team_begin (strlen (votes));
-  team->level = CS_MEMBERSHIP_WEIGHTS_LEVEL;
   team->fence_ms = 1000;
   team_online ("web", 1);
   team_run (team, 1000);
@@ -57,15 +56,9 @@ validate (void)
   return team_do (team, 1, "cluster", "Validate", NULL, NULL);
 }
 
-START_TEST (weights_need_their_level_and_no_quorum_device)
+START_TEST (weights_need_no_quorum_device)
 {
   begin ("211");
-  team->level = 1;
-  team_run (team, 1000);
-  ck_assert_refused (set_votes (2, 2, NULL), CLUSTER_ERROR_INCOMPATIBLE);
-  ck_assert_refused (team_do (team, 1, "cluster", "AddNode", g_variant_new_parsed ("('n4', {'Addresses': <['10.0.0.4']>, 'Votes': <uint32 2>})"), NULL),
-                     CLUSTER_ERROR_INCOMPATIBLE);
-  team->level = CS_MEMBERSHIP_WEIGHTS_LEVEL;
   team->device_wait_ms = 9000;
   team_run (team, 1000);
   ck_assert_refused (set_votes (2, 2, NULL), CLUSTER_ERROR_UNSUPPORTED);
@@ -74,7 +67,7 @@ START_TEST (weights_need_their_level_and_no_quorum_device)
 }
 END_TEST
 
-START_TEST (an_import_brings_no_weight_before_its_level)
+START_TEST (an_import_may_bring_weights_but_must_leave_a_vote)
 {
   g_autoptr(CsTree) tree = cs_tree_new ();
   g_autoptr(GError) error = NULL;
@@ -83,15 +76,11 @@ START_TEST (an_import_brings_no_weight_before_its_level)
   cs_tree_set (tree, "/nodes/1/Name", g_variant_new_string ("n1"), 1);
   cs_tree_set (tree, "/nodes/2/Name", g_variant_new_string ("n2"), 1);
   cs_tree_set (tree, "/nodes/1/Votes", g_variant_new_uint32 (2), 1);
-  ck_assert (!cs_engine_check_tree (team->nodes[0].engine, tree, NULL, &error));
-  ck_assert_int_eq (error->code, CLUSTER_ERROR_INCOMPATIBLE);
-  team->level = CS_MEMBERSHIP_WEIGHTS_LEVEL;
   team_run (team, 1000);
   ck_assert (cs_engine_check_tree (team->nodes[0].engine, tree, NULL, NULL));
   cs_tree_set (tree, "/nodes/1/Votes", g_variant_new_uint32 (0), 1);
   ck_assert (cs_engine_check_tree (team->nodes[0].engine, tree, NULL, NULL));
   cs_tree_set (tree, "/nodes/2/Votes", g_variant_new_uint32 (0), 1);
-  g_clear_error (&error);
   ck_assert (!cs_engine_check_tree (team->nodes[0].engine, tree, NULL, &error));
   ck_assert_int_eq (error->code, CLUSTER_ERROR_WOULD_LOSE_QUORUM);
 }
@@ -183,8 +172,8 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    weights_need_their_level_and_no_quorum_device,
-    an_import_brings_no_weight_before_its_level,
+    weights_need_no_quorum_device,
+    an_import_may_bring_weights_but_must_leave_a_vote,
     outlooks_count_votes,
     a_majority_of_one_is_warned_of,
     the_plan_of_a_new_node_counts_its_votes,

@@ -188,10 +188,8 @@ START_TEST (a_probe_port_belongs_to_nothing_else)
       g_autofree char *both = g_strconcat ("[/groups/g]\nProbePort = uint32 80\n", users[i], NULL);
 
       begin (STORED);
-      cs_level_set (model, CS_LEVEL_5);
       ck_assert_msg (!import_as (0, NULL, both) && strstr (refusal, " 80") != NULL, "%s: %s", users[i], refusal);
       begin (stored);
-      cs_level_set (model, CS_LEVEL_5);
       ck_assert_msg (!set ("/groups/g/ProbePort", "uint32 80") && strstr (refusal, "“r”") != NULL, "%s", users[i]);
       ck_assert (set ("/groups/g/ProbePort", "uint32 8008"));
     }
@@ -305,32 +303,21 @@ START_TEST (undoing_a_node_rename_keeps_its_plugs)
 }
 END_TEST
 
-START_TEST (an_old_cluster_refuses_level_3_values_from_every_source)
+START_TEST (an_old_cluster_refuses_level_7_values_from_every_source)
 {
   static const char *const methods[] = { "Import", "Undo", "Restore" };
-  static const char *const values[][2] = {
-    { "/cluster/Attributes", "{'site': 'east'}" },
-    { "/nodes/1/Attributes", "{'site': 'east'}" },
-    { "/groups/g/PlacementRules", "['require site = east']" },
-    { "/groups/g/PrimaryRules", "['require site = east']" },
-    { "/groups/g/EnforceAntiAffinity", "true" },
-    { "/groups/g/Clone", "true" },
-    { "/alerts/a/Name", "'mail'" },
-  };
+  const char *key = "/resources/r/HealthCheck";
 
   begin (STORED);
-  cs_level_set (model, 2);
+  cs_level_set (model, CS_LEVEL_OLDEST);
   for (guint i = 0; i < G_N_ELEMENTS (methods); i++)
     {
-      for (guint j = 0; j < G_N_ELEMENTS (values); j++)
-        {
-          ck_assert (!change_with (methods[i], NULL, values[j][0], g_variant_new_parsed (values[j][1])));
-          ck_assert_msg (strstr (refusal, "cluster cluster raise-level") != NULL, "%s: %s", methods[i], refusal);
-        }
-      ck_assert (change_with (methods[i], NULL, "/groups/g/PlacementRules", g_variant_new_strv (NULL, 0)));
+      ck_assert (!change_with (methods[i], NULL, key, g_variant_new_string ("none")));
+      ck_assert_msg (strstr (refusal, "cluster cluster raise-level") != NULL, "%s: %s", methods[i], refusal);
+      ck_assert (change_with (methods[i], NULL, key, g_variant_new_string ("tcp://:80")));
     }
-  cs_level_set (model, CS_LEVEL_3);
-  ck_assert (change_with ("Undo", NULL, values[1][0], g_variant_new_parsed (values[1][1])));
+  cs_level_set (model, CS_LEVEL_7);
+  ck_assert (change_with ("Undo", NULL, key, g_variant_new_string ("none")));
 }
 END_TEST
 
@@ -464,7 +451,7 @@ main (void)
     a_disk_in_use_keeps_its_name,
     a_disk_name_may_pass_to_another_disk,
     undoing_a_node_rename_keeps_its_plugs,
-    an_old_cluster_refuses_level_3_values_from_every_source,
+    an_old_cluster_refuses_level_7_values_from_every_source,
     a_type_in_use_stays_registered,
     only_dbus_values_are_sendable,
     stored_bad_values_are_reported_and_removable,

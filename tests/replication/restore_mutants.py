@@ -11,9 +11,10 @@ import sys
 FORK, FOLLOW, ELECT = FILES = ["cs-replica-fork.c", "cs-replica-follow.c", "cs-replica-elect.c"]
 MUTANTS = [
     ("a follower gives its history up for any leader",
-     [(FOLLOW, "if (self->level < CS_LEVEL_6)", "if (%s || self->level < CS_LEVEL_6)")]),
+     [(FOLLOW, "if (index <= commit ||", 'if (%s) cs_replica_fail (self, TRUE, g_strdup ("differs")); '
+       "else if (index <= commit ||")]),
     ("entries are acknowledged without a comparison",
-     [(FOLLOW, "if (self->level >= CS_LEVEL_6", "if (!%s && self->level >= CS_LEVEL_6")]),
+     [(FOLLOW, "if (MAX (self->match, previous) <", "if (!%s && MAX (self->match, previous) <")]),
     ("half of the nodes overrule the others",
      [(FORK, "2 * supporters >", "2 * supporters + %s >")]),
     ("absent nodes do not count",
@@ -27,7 +28,7 @@ MUTANTS = [
     ("a forced quorum does not end a fork",
      [(FORK, "if (generation > self->generation)", "if (!%s && generation > self->generation)")]),
     ("a node without a vote never leads",
-     [(ELECT, "return self->level >= CS_LEVEL_6", "return !%s && self->level >= CS_LEVEL_6")]),
+     [(ELECT, "has_lost_entries (self)", "(!%s && has_lost_entries (self))")]),
 ]
 
 if __name__ == "__main__":

@@ -247,7 +247,7 @@ found (Site *site)
   for (guint32 node = 1; node <= count; node++)
     start (site, node);
   regroup (site);
-  fake_team_raise (site->team, 1, CS_LEVEL_6);
+  fake_team_raise (site->team, 1, CS_LEVEL_OLDEST);
   for (guint32 node = 1; node <= count; node++)
     {
       g_autofree char *key = g_strdup_printf ("/nodes/%u/Name", node);

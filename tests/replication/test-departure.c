@@ -109,7 +109,7 @@ set_blind (FakeTeam *team, gboolean is_blind)
 }
 
 static FakeTeam *
-gather (guint count, gboolean has_witness, guint level)
+gather (guint count, gboolean has_witness)
 {
   FakeTeam *team = fake_team_new (count, count);
   g_autoptr (CsTransaction) change = cs_transaction_new ();
@@ -123,7 +123,6 @@ gather (guint count, gboolean has_witness, guint level)
     }
   regroup (team, FALSE);
   fake_team_run (team, 3 * SECOND);
-  fake_team_raise (team, 1, level);
   if (has_witness)
     cs_transaction_set (change, "/witness/Id", g_variant_new_string ("w"));
   commit (team, 1, change);
@@ -133,7 +132,7 @@ gather (guint count, gboolean has_witness, guint level)
 
 START_TEST (a_node_leaves_while_the_witness_is_away)
 {
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = gather (2, TRUE);
 
   set_blind (team, TRUE);
   leave (team, _i);
@@ -146,13 +145,13 @@ START_TEST (a_node_leaves_while_the_witness_is_away)
 }
 END_TEST
 
-/* Only at level 5, and only when the node is no longer unclean. */
+/* Only when the node is no longer unclean. */
 START_TEST (a_survivor_outlives_the_witness)
 {
-  FakeTeam *team = gather (2, TRUE, _i == 1 ? 4 : 5);
+  FakeTeam *team = gather (2, TRUE);
 
   stop (team, 2);
-  record (team, 1, 2, _i == 2 ? "lost" : "fenced", FALSE);
+  record (team, 1, 2, _i == 1 ? "lost" : "fenced", FALSE);
   set_blind (team, TRUE);
   fake_team_run (team, 30 * SECOND);
   ck_assert_int_eq (writes (team, 1, DATA), _i == 0);
@@ -167,7 +166,7 @@ END_TEST
 /* After a power cut, and after a shutdown of both nodes together. */
 START_TEST (either_node_starts_after_both_stopped_together)
 {
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = gather (2, TRUE);
   guint32 first = 1 + _i % 2;
 
   for (guint32 i = 1; _i >= 2 && i <= 2; i++)
@@ -188,7 +187,7 @@ END_TEST
 
 START_TEST (either_node_starts_after_a_handover)
 {
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = gather (2, TRUE);
   guint32 last = 1 + _i / 2, first = 1 + _i % 2;
 
   leave (team, 3 - last);
@@ -212,7 +211,7 @@ END_TEST
 START_TEST (a_node_that_missed_data_waits)
 {
   static const char *const keys[] = { DATA, "/attributes/cluster/permanent/db-record", "/attributes/1/permanent/a" };
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = gather (2, TRUE);
 
   leave (team, 2);
   ck_assert (writes (team, 1, keys[_i]));
@@ -226,7 +225,7 @@ END_TEST
 
 START_TEST (an_old_offer_is_void)
 {
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = gather (2, TRUE);
 
   leave (team, 2);
   leave (team, 1);
@@ -248,7 +247,7 @@ END_TEST
 static FakeTeam *
 begin_claim (void)
 {
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = gather (2, TRUE);
 
   leave (team, 2);
   leave (team, 1);
@@ -295,7 +294,7 @@ END_TEST
 
 START_TEST (the_witness_stops_an_overruled_last_voter)
 {
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = gather (2, TRUE);
   GQueue answers = G_QUEUE_INIT;
 
   leave (team, 2);
@@ -316,7 +315,7 @@ END_TEST
 START_TEST (larger_clusters_shrink_when_it_helps)
 {
   static const guint expected[][4] = { { 3, 1 }, { 3, 3, 1 }, { 5, 3, 3, 1 } };
-  FakeTeam *team = gather (_i, FALSE, 5);
+  FakeTeam *team = gather (_i, FALSE);
 
   for (guint32 node = _i; node > 1; node--)
     {
@@ -356,7 +355,7 @@ suspend_witness (FakeTeam *team, guint32 by)
 
 START_TEST (a_survivor_needs_the_witness_unless_it_is_suspended)
 {
-  FakeTeam *team = gather (2, TRUE, 6);
+  FakeTeam *team = gather (2, TRUE);
   gboolean is_suspended = _i / 2;
 
   set_blind (team, TRUE);
@@ -377,7 +376,7 @@ is_changing_voters (const CsMessage *message, guint32 to)
 
 START_TEST (a_suspension_counts_only_when_it_is_committed)
 {
-  FakeTeam *team = gather (2, TRUE, 6);
+  FakeTeam *team = gather (2, TRUE);
   guint32 leader = fake_team_leader (team);
 
   set_blind (team, TRUE);
@@ -394,7 +393,7 @@ END_TEST
 
 START_TEST (a_suspension_leaves_a_witness_that_is_needed)
 {
-  FakeTeam *team = gather (2, TRUE, 6);
+  FakeTeam *team = gather (2, TRUE);
   guint32 leader = fake_team_leader (team);
 
   team->nodes[3 - leader].is_mute = TRUE;
@@ -415,7 +414,7 @@ main (void)
   int failed;
 
   tcase_add_loop_test (tcase, a_node_leaves_while_the_witness_is_away, 1, 3);
-  tcase_add_loop_test (tcase, a_survivor_outlives_the_witness, 0, 3);
+  tcase_add_loop_test (tcase, a_survivor_outlives_the_witness, 0, 2);
   tcase_add_loop_test (tcase, either_node_starts_after_both_stopped_together, 0, 4);
   tcase_add_loop_test (tcase, either_node_starts_after_a_handover, 0, 4);
   tcase_add_loop_test (tcase, a_node_that_missed_data_waits, 0, 3);

@@ -49,8 +49,7 @@ divide (const char *groups)
 }
 
 static void
-begin (guint count,
-       guint level)
+begin (guint count)
 {
   g_autofree char *all = g_strndup ("12345", count);
 
@@ -60,7 +59,6 @@ begin (guint count,
   divide (all);
   for (guint32 i = 1; i <= count; i++)
     set (i, "Name", i);
-  ck_assert (is_done (fake_team_raise (team, 1, level)));
 }
 
 static void
@@ -146,19 +144,17 @@ START_TEST (a_voter_is_listed_once_for_each_vote)
 }
 END_TEST
 
-START_TEST (weights_wait_for_their_level)
+START_TEST (weights_have_a_limit)
 {
-  begin (3, 1);
+  begin (3);
   set (2, "Votes", 1000);
-  ck_assert_uint_eq (get_total (), 3);
-  ck_assert (is_done (fake_team_raise (team, 1, CS_MEMBERSHIP_WEIGHTS_LEVEL)));
   ck_assert_uint_eq (get_total (), 2 + CS_MEMBERSHIP_VOTES_MAX);
 }
 END_TEST
 
 START_TEST (the_heavier_half_goes_on)
 {
-  begin (4, 2);
+  begin (4);
   set (4, "Votes", 2);
   divide ("12 34");
   ck_assert (writes (3) && has_lease (3));
@@ -172,7 +168,7 @@ START_TEST (one_that_outweighs_all_needs_nobody)
 {
   guint64 epoch;
 
-  begin (3, 2);
+  begin (3);
   set (3, "Votes", 3);
   fake_team_stop (team, 3);
   fake_team_start (team, 3);
@@ -192,7 +188,7 @@ END_TEST
 
 START_TEST (a_change_waits_for_those_whom_it_needs)
 {
-  begin (3, 2);
+  begin (3);
   set (1, "Votes", 3);
   divide ("1 23");
   set (2, "Votes", 5);
@@ -206,7 +202,7 @@ END_TEST
 
 START_TEST (nobody_makes_itself_a_majority)
 {
-  begin (2, 2);
+  begin (2);
   part_while_changing (1, 9);
   divide ("1 2");
   ck_assert (!writes (1) && !has_lease (1));
@@ -215,7 +211,7 @@ END_TEST
 
 START_TEST (of_two_the_lighter_one_does_not_survive)
 {
-  begin (2, 2);
+  begin (2);
   set (2, "Votes", 2);
   divide ("1 2");
   ck_assert (writes (2));
@@ -230,7 +226,7 @@ END_TEST
 
 START_TEST (nor_while_it_becomes_the_lighter_one_or_ceases_to_be)
 {
-  begin (2, 2);
+  begin (2);
   set (2, "Votes", 1 + _i);
   part_while_changing (2, 2 - _i);
   ck_assert (!survives (1));
@@ -248,7 +244,7 @@ main (void)
   tcase_set_timeout (tcase, 60);
   tcase_add_checked_fixture (tcase, NULL, end);
   tcase_add_test (tcase, a_voter_is_listed_once_for_each_vote);
-  tcase_add_test (tcase, weights_wait_for_their_level);
+  tcase_add_test (tcase, weights_have_a_limit);
   tcase_add_test (tcase, the_heavier_half_goes_on);
   tcase_add_test (tcase, one_that_outweighs_all_needs_nobody);
   tcase_add_test (tcase, a_change_waits_for_those_whom_it_needs);

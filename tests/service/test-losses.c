@@ -6,7 +6,6 @@
 
 #include "cluster-error.h"
 #include "cs-forward.h"
-#include "cs-level.h"
 #include "cs-peers.h"
 #include "cs-standalone-driver.h"
 #include "cs-view-builder.h"
@@ -70,8 +69,7 @@ START_TEST (dropped_news_are_noticed_once)
 END_TEST
 
 static CsModel *
-make_model (guint n_resources,
-            guint level)
+make_model (guint n_resources)
 {
   CsModel *model = cs_model_new ("1");
 
@@ -82,7 +80,6 @@ make_model (guint n_resources,
       cs_tree_set (cs_model_get_tree (model), key, g_variant_new_printf ("r%u", i), 1);
     }
   cs_model_load (model, 1);
-  cs_level_set (model, level);
   return model;
 }
 
@@ -115,11 +112,9 @@ START_TEST (only_a_large_cluster_skips_repeats)
 {
   g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
   g_autoptr(CsPeers) peers = cs_peers_new (driver, "/nonexistent", CS_STANDALONE_NODE, 7, 1, 1);
-  g_autoptr(CsModel) small = make_model (1000, CS_LEVEL_6), large = make_model (3000, CS_LEVEL_5);
+  g_autoptr(CsModel) small = make_model (1000), large = make_model (3000);
 
   expect_repeats (peers, small, "rrr");
-  expect_repeats (peers, large, "rrr");
-  cs_level_set (large, CS_LEVEL_6);
   expect_repeats (peers, large, "r--r--r");
 }
 END_TEST
@@ -128,7 +123,7 @@ START_TEST (a_loss_ends_the_skipping)
 {
   g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
   g_autoptr(CsPeers) peers = cs_peers_new (driver, "/nonexistent", CS_STANDALONE_NODE, 7, 1, 1);
-  g_autoptr(CsModel) model = make_model (3000, CS_LEVEL_6);
+  g_autoptr(CsModel) model = make_model (3000);
 
   g_signal_connect_swapped (peers, "unheard", G_CALLBACK (count_cb), &n_unheard);
   ck_assert (cs_peers_open (peers, NULL));

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-level.h"
 #include "sim.h"
 
 /* A witness on the network: writes that are lost, late or repeated, and a server that is restarted, emptied or
@@ -82,7 +81,7 @@ can_notice_restore (SimNode *self)
 {
   const GArray *blocks = self->replica->witness.blocks;
 
-  for (guint i = 0; self->replica->level >= CS_LEVEL_4 && i < blocks->len; i++)
+  for (guint i = 0; i < blocks->len; i++)
     {
       const CsWitnessBlock *seen = &g_array_index (blocks, CsWitnessBlock, i);
       CsWitnessBlock old = find_block (self->link.backup, seen->node);

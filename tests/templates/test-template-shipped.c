@@ -307,24 +307,6 @@ START_TEST (an_existing_resource_gets_the_checks_of_its_template)
 }
 END_TEST
 
-START_TEST (an_older_cluster_gets_the_application_without_checks)
-{
-  g_autoptr(ClusterTemplate) template = cluster_template_list_find ("mariadb", NULL);
-  g_autoptr(GHashTable) none = cluster_answers_new (), named = cluster_answers_copy_with (none, "name", "a");
-  g_autoptr(GHashTable) placed = cluster_answers_copy_with (named, "device", "/dev/sdb"), mounted = cluster_answers_copy_with (placed, "directory", "/srv");
-  g_autoptr(GHashTable) answers = cluster_answers_copy_with (mounted, "address", "192.0.2.1");
-  g_autoptr(ClusterBlueprint) blueprint = NULL;
-  g_autofree char *text = NULL;
-
-  load_types ();
-  blueprint = cluster_blueprint_new (template, answers, types, NULL);
-  ck_assert (!cluster_template_checks_remove (blueprint, 5));
-  ck_assert (cluster_template_checks_remove (blueprint, 4));
-  text = g_variant_print (((ClusterBlueprintResource *) blueprint->resources->pdata[2])->properties, FALSE);
-  ck_assert_str_eq (text, "{'PendingTimeoutMs': <uint32 900000>}");
-}
-END_TEST
-
 int
 main (void)
 {
@@ -337,7 +319,6 @@ main (void)
   tcase_add_test (all, all_make_what_the_modules_know);
   tcase_add_loop_test (all, the_application_runs_on_its_storage, 0, G_N_ELEMENTS (storages));
   tcase_add_loop_test (all, an_existing_resource_gets_the_checks_of_its_template, 0, G_N_ELEMENTS (existing));
-  tcase_add_test (all, an_older_cluster_gets_the_application_without_checks);
   suite_add_tcase (suite, all);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);

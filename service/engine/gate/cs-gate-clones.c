@@ -9,7 +9,6 @@
 #include "cs-expression.h"
 #include "cs-gate-private.h"
 #include "cs-instances.h"
-#include "cs-level.h"
 #include "cs-limits.h"
 #include "cs-object-keys.h"
 #include "cs-phrase.h"
@@ -147,18 +146,6 @@ changes_parts (const CsGate *gate, const CsResource *resource, const char *group
                               cs_properties_get (&resource->properties, CS_RESOURCE_PROMOTABLE));
 }
 
-/* An older node would not share the volume's saved state, which has the secret of its connection. */
-static gboolean
-check_new_volume (CsGate *gate, const char *id)
-{
-  g_autofree char *object = cs_engine_key (CS_OBJECT_RESOURCE, id, NULL);
-  const char *name = cs_overlay_get_string (gate->after, object, "Type");
-  const CsResourceType *type = name != NULL ? cs_model_get_type_by_name (gate->engine->model, name) : NULL;
-
-  return type == NULL || type->traits == NULL || !g_hash_table_contains (type->traits, CS_TRAIT_DIRECTORIES)
-         || cs_level_require (gate->engine->model, CS_LEVEL_6, _ ("A replicated volume"), &gate->error);
-}
-
 static gboolean
 check_resource (CsGate *gate, const char *id)
 {
@@ -177,14 +164,7 @@ check_resource (CsGate *gate, const char *id)
       _ (
         "The place of “%s” in a clone cannot change while it is online. Take it offline first: cluster resource offline %s"),
       name, CS_WORD (name));
-  if (resource == NULL && !check_new_volume (gate, id))
-    return FALSE;
-  if (!is_clone (gate, group))
-    return TRUE;
-  if (g_variant_n_children (get (gate, CS_OBJECT_RESOURCE, id, CS_RESOURCE_CHECKPOINTS)) > 0
-      && !cs_level_require (gate->engine->model, CS_LEVEL_5, _ ("Checkpoints in a clone"), &gate->error))
-    return FALSE;
-  return is_primary_only (gate, id) || check_providers (gate, id, name);
+  return !is_clone (gate, group) || is_primary_only (gate, id) || check_providers (gate, id, name);
 }
 
 /* A running instance keeps writing its promotion score under the names that it was started with. */

@@ -7,7 +7,6 @@
 #include "cs-engine-state.h"
 #include "cs-gate-private.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-limits.h"
 #include "cs-object-keys.h"
 #include "cs-phrase.h"
@@ -103,9 +102,6 @@ check_placement_flags (CsGate *gate, const char *id, CsLinkFlags flags)
   else if ((flags & CS_LINK_PREFER_NODE) && is_clone != NULL && g_variant_get_boolean (is_clone))
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                  _ ("Group “%s” cannot be a clone and have a prefer-node dependency"), get_name (gate, id));
-  else if (flags & (CS_LINK_FOLLOW_ONLY | CS_LINK_PREFER_NODE))
-    cs_level_require (gate->engine->model, CS_LEVEL_4, flags & CS_LINK_FOLLOW_ONLY ? "follow-only" : "prefer-node",
-                      &gate->error);
   return gate->error == NULL;
 }
 

@@ -147,8 +147,6 @@ cs_migration_jobs_why_failed (CsEngine *self, const CsJobRun *run)
         why = cs_live_moves_why_no_drain (self, group);
       else if (cs_engine_get_revision (self, CS_OBJECT_GROUP, group->id, "Migration") >= run->revision)
         why = cs_migration_describe_failure (self, group);
-      else
-        why = cs_live_moves_why_not (self, group);
       /* A restart would not help. */
       if (why != NULL && cs_failed_starts_find (self, group, cs_migration_read (group).target, &start)
           && start.is_missing)

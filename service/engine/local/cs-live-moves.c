@@ -7,7 +7,6 @@
 #include "cs-definitions.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-live-moves.h"
 #include "cs-maintenance.h"
 #include "cs-ownership.h"
@@ -18,23 +17,6 @@
 #include "cs-ties.h"
 
 /* Keeps the cluster's own decisions from rebooting a guest, and from repeating a failed migration without end. */
-
-/* Returns why the cluster cannot migrate a running guest in the tie of @group at all, or NULL. */
-char *
-cs_live_moves_why_not (CsEngine *self, CsGroup *group)
-{
-  g_autoptr (GPtrArray) members = NULL;
-  g_autoptr (GError) error = NULL;
-
-  if (cs_level_is_reached (self->model, CS_LEVEL_4))
-    return NULL;
-  members = cs_ties_collect (self->model, group);
-  for (guint i = 0; i < members->len; i++)
-    if (cs_migration_get_guest (self, members->pdata[i]) != NULL
-        && !cs_level_require (self->model, CS_LEVEL_4, _ ("Live migration"), &error))
-      return g_strdup (error->message);
-  return NULL;
-}
 
 /* Returns why a move must not stop a running resource in the tie of @group, which could not start again, or NULL. */
 char *
@@ -63,14 +45,13 @@ gboolean
 cs_live_moves_are_paused (CsEngine *self, CsGroup *group)
 {
   g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
-  g_autofree char *why_not = cs_live_moves_why_not (self, group);
   g_autofree char *conflict = cs_live_moves_why_no_restart (self, group, TRUE);
 
   for (guint i = 0; i < members->len; i++)
     if (cs_migration_has_stayed (self, members->pdata[i])
         && cs_migration_get_age (self, members->pdata[i]) < CS_MIGRATION_PAUSE_US)
       return TRUE;
-  return why_not != NULL || conflict != NULL;
+  return conflict != NULL;
 }
 
 /* Chooses the best node for a group that leaves its owner, among those to which no guest of its tie has failed to
@@ -108,7 +89,7 @@ cs_live_moves_why_no_drain (CsEngine *self, CsGroup *group)
   for (guint i = 0; i < members->len; i++)
     if (cs_migration_has_stayed (self, members->pdata[i]) && !has_untried_node (self, group))
       return cs_migration_describe_failure (self, members->pdata[i]);
-  return cs_live_moves_why_not (self, group);
+  return NULL;
 }
 
 /* Whether a guest on the node of @instance depends on it, directly or through other instances. */

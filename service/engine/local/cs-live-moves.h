@@ -6,7 +6,6 @@
 
 G_BEGIN_DECLS
 
-char *cs_live_moves_why_not (CsEngine *self, CsGroup *group);
 char *cs_live_moves_why_no_restart (CsEngine *self, CsGroup *group, gboolean is_cold);
 gboolean cs_live_moves_are_paused (CsEngine *self, CsGroup *group);
 gboolean cs_live_moves_choose (CsPlacement *placement, CsGroup *group, CsPlace *place);

@@ -186,8 +186,6 @@ cs_moves_why_not (CsPlacement *placement,
 {
   char *why_not = target == NULL ? g_strdup (_("the node no longer exists")) : cs_placement_why_not (placement, group, target);
 
-  if (why_not == NULL)
-    why_not = cs_live_moves_why_not (placement->engine, group);
   if (why_not == NULL && !cs_migration_is_active (group) && cs_live_moves_await_instance (placement->engine, group))
     return NULL;
   return why_not != NULL ? why_not : cs_colocation_why_not_alone (placement, group, target);

@@ -9,7 +9,6 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-instances.h"
-#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-presence.h"
@@ -127,9 +126,6 @@ describe (CsEngine *self, CsResource *resource, CsNode *node)
   if (!node->is_up && !cs_membership_has_machine (self->presence->membership, node->id))
     return cs_why_new (what,
                        CS_FORMAT (_ ("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (where)));
-  if (!cs_level_is_reached (self->model, CS_LEVEL_4))
-    return cs_why_new (
-      what, CS_FORMAT (_ ("to turn its probes off, run: cluster resource set %s OnStrayCopy=ignore"), CS_WORD (name)));
   return cs_why_new (what,
                      CS_FORMAT (_ ("if it is not running there, run: cluster resource confirm-offline %s --node=%s"),
                                 CS_WORD (name), CS_WORD (where)));

@@ -9,7 +9,6 @@
 #include "cs-event.h"
 #include "cs-fitness.h"
 #include "cs-followers.h"
-#include "cs-level.h"
 #include "cs-live-moves.h"
 #include "cs-maintenance.h"
 #include "cs-moves.h"
@@ -122,7 +121,7 @@ follow_request (CsEngine *self, CsResource *resource)
   CsTransaction *change;
 
   cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + REQUEST_POLL_US);
-  if (!cs_level_is_reached (self->model, CS_LEVEL_6) || cs_group_is_held (group) || cs_resource_is_maintained (resource)
+  if (cs_group_is_held (group) || cs_resource_is_maintained (resource)
       || cs_ownership_is_moving (group) || cs_migration_is_active (group) || conflict != NULL
       || (is_cold ? cs_resource_find_degradation (resource, "outage") == NULL : is_paused)
       || !choose_requested (placement, resource, &place))

@@ -10,7 +10,6 @@
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
-#include "cs-level.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-presence.h"
@@ -108,7 +107,7 @@ cs_fence_timing_end (CsEngine *self, const char *order, const char *devices)
   g_autofree char *intent = g_strndup (order, strcspn (order, "/"));
   const Start *start = g_hash_table_lookup (starts, g_hash_table_contains (starts, order) ? order : intent);
 
-  if (start != NULL && devices != NULL && cs_level_is_reached (self->model, CS_LEVEL_5))
+  if (start != NULL && devices != NULL)
     note_level (self, devices, start);
   g_hash_table_remove (starts, order);
   g_hash_table_remove (starts, intent);

@@ -13,7 +13,6 @@
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -148,8 +147,7 @@ cs_fencing_decide_stopped (CsDecision *self)
         continue;
       basis = g_strconcat (CS_STOPPED_BY_FENCING, device, NULL);
       cs_decision_note_stopped (self, node, basis);
-      if (cs_level_is_reached (engine->model, CS_LEVEL_4))
-        cs_decision_set (self, CS_OBJECT_NODE, node->id, "LastFenced", g_variant_new_uint64 (engine->now.wall_us));
+      cs_decision_set (self, CS_OBJECT_NODE, node->id, "LastFenced", g_variant_new_uint64 (engine->now.wall_us));
     }
 }
 

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cluster-plain-reason.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
@@ -398,7 +397,7 @@ cs_fencing_note_failures (CsEngine          *self,
     {
       const char *name = cs_fence_device_get_name (all->pdata[i]);
 
-      if (failed != NULL ? !g_strv_contains (failed, name) : !cluster_plain_reason_blames_device (message, name))
+      if (failed == NULL || !g_strv_contains (failed, name))
         continue;
       note_outcome (self, all->pdata[i], target, CS_FENCE_VERDICT_FAILURE, message);
       is_any_named = TRUE;

@@ -13,7 +13,6 @@
 #include "cs-event.h"
 #include "cs-failover-history.h"
 #include "cs-fencing-order.h"
-#include "cs-level.h"
 #include "cs-migration-change.h"
 #include "cs-node-loss.h"
 #include "cs-ownership-change.h"
@@ -218,8 +217,7 @@ release_nodes (CsDecision *self)
   g_autoptr(GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
   g_autoptr(GHashTable) hosts = NULL;
 
-  if (!cs_level_is_reached (engine->model, CS_LEVEL_5)
-      || g_str_equal (cs_properties_get_string (cs_model_get_cluster (engine->model), CS_CLUSTER_FENCING_POLICY), "none"))
+  if (g_str_equal (cs_properties_get_string (cs_model_get_cluster (engine->model), CS_CLUSTER_FENCING_POLICY), "none"))
     return;
   for (guint i = 0; i < nodes->len; i++)
     {

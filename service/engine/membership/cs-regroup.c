@@ -5,7 +5,6 @@
 #include "cs-engine-state.h"
 #include "cs-fencing.h"
 #include "cs-gossip.h"
-#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-regroup.h"
@@ -121,7 +120,7 @@ note_majority (CsEngine *self, const CsMembership *before)
   if (is_minority == (presence->minority_us != 0))
     return FALSE;
   if (!is_minority && self->now.steady_us >= presence->minority_us + REGROUP_US
-      && cs_level_is_reached (self->model, CS_LEVEL_6) && before->voters->len == presence->membership->voters->len
+      && before->voters->len == presence->membership->voters->len
       && before->generation == presence->membership->generation && !cs_membership_is_pair (before))
     presence->reunion_us = self->now.steady_us;
   presence->minority_us = is_minority ? self->now.steady_us : 0;

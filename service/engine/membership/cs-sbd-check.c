@@ -6,7 +6,6 @@
 #include "cs-fence-targets.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
-#include "cs-level.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-presence.h"
@@ -21,8 +20,7 @@
 static gboolean
 can_report (CsEngine *self, CsNode *here)
 {
-  return here != NULL && self->presence->membership->has_quorum && cs_node_is_admitted (here)
-         && cs_level_is_reached (self->model, CS_LEVEL_4);
+  return here != NULL && self->presence->membership->has_quorum && cs_node_is_admitted (here);
 }
 
 /* A commit that fails is repeated after the next check. */

@@ -13,7 +13,6 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-migration.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -109,7 +108,7 @@ has_left (CsEngine *self)
   cs_ownership_require_node (self, change, here);
   cs_ownership_require_idle (self, change, here);
   cs_engine_set (change, CS_OBJECT_NODE, here->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_DOWN));
-  if (!self->shutdown->with_machine && cs_level_is_reached (self->model, CS_LEVEL_4))
+  if (!self->shutdown->with_machine)
     cs_engine_set (change, CS_OBJECT_NODE, here->id, "StoppedBy", g_variant_new_string ("service"));
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "node-left", here->path,
                                                   cs_node_get_name (here), NULL, NULL,
@@ -175,7 +174,7 @@ should_release_vote (CsEngine *self, CsNode *here)
   guint all = cs_membership_get_votes (membership, CS_MEMBERSHIP_WITNESS), staying = 0;
   gboolean has_successor = FALSE;
 
-  if (membership->level < CS_LEVEL_5 || cs_membership_get_votes (membership, here->id) == 0)
+  if (cs_membership_get_votes (membership, here->id) == 0)
     return FALSE;
   if (membership->voters->len == 1)
     return membership->has_witness && self->shutdown->vote_until_us == 0 && are_replicas_tracked (self);

@@ -7,7 +7,6 @@
 #include "cs-coordinator.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-level.h"
 #include "cs-path.h"
 #include "cs-presence.h"
 #include "cs-protection.h"
@@ -113,7 +112,7 @@ cs_witness_suspension_look (CsEngine *self)
   if (*due_us == G_MAXINT64)
     return;
   if (!self->is_started || !cs_presence_leads (self) || !self->presence->membership->has_quorum
-      || self->presence->membership->level < CS_LEVEL_6 || should_be_suspended (self, is_suspended) == is_suspended)
+      || should_be_suspended (self, is_suspended) == is_suspended)
     {
       *due_us = 0;
       return;

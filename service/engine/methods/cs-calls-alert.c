@@ -7,7 +7,6 @@
 #include "cs-calls-values.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -22,8 +21,7 @@ cs_method_cluster_create_alert (CsEngine *self, CsRequest *request)
 
   g_variant_get (request->parameters, "(&s@a{sv})", &name, &values);
   change->summary = g_strdup_printf (_ ("Alert “%s” created"), name);
-  if (cs_level_require (self->model, CS_LEVEL_3, _ ("Alerts"), &error)
-      && cs_calls_check_name (self, CS_OBJECT_ALERT, name, &error)
+  if (cs_calls_check_name (self, CS_OBJECT_ALERT, name, &error)
       && cs_calls_add_properties (self, change, CS_OBJECT_ALERT, request->new_id, values, &error))
     {
       cs_engine_set (change, CS_OBJECT_ALERT, request->new_id, "Name", g_variant_new_string (name));

@@ -11,7 +11,6 @@
 #include "cs-engine-state.h"
 #include "cs-first-owner.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -222,7 +221,7 @@ add_dependent (Making      *making,
     }
   making->group_id = id;
   g_hash_table_remove_all (making->ids);
-  if (!cs_level_require (engine->model, CS_LEVEL_3, _("Group dependencies"), error) || !cs_link_flags_parse (words, &flags, error)
+  if (!cs_link_flags_parse (words, &flags, error)
       || !cs_calls_check_name (engine, CS_OBJECT_GROUP, name, error)
       || !cs_calls_add_properties (engine, making->change, CS_OBJECT_GROUP, id, values, error) || !add_resources (making, resources, error))
     return FALSE;

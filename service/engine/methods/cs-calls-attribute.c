@@ -13,7 +13,6 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-gate.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 
@@ -130,8 +129,6 @@ read_write (CsEngine *self, CsRequest *request, Write *write, GError **error)
   write->value = "";
   if (g_variant_n_children (request->parameters) > 2)
     g_variant_get_child (request->parameters, 2, "&s", &write->value);
-  if (!cs_level_require (self->model, CS_LEVEL_3, _ ("Node attributes"), error))
-    return FALSE;
   write->node = find_node (self, node_name, error);
   if (write->node == NULL || !cs_attribute_check (write->name, write->value, error)
       || !read_options (request, write, error))
@@ -339,8 +336,7 @@ cs_method_list_attributes (CsEngine *self, CsRequest *request)
   g_variant_lookup (request->options, "name", "&s", &name);
   if (g_variant_lookup (request->options, "node", "&s", &node_name))
     node = find_node (self, node_name, &error);
-  if (node == NULL || !cs_level_require (self->model, CS_LEVEL_3, _ ("Node attributes"), &error)
-      || (name != NULL && !cs_attribute_check (name, "", &error)))
+  if (node == NULL || (name != NULL && !cs_attribute_check (name, "", &error)))
     {
       cs_request_return_error (request, error);
       return;

@@ -8,7 +8,6 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-group-steps.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -56,8 +55,7 @@ cs_method_resource_report_demands (CsEngine *self, CsRequest *request)
   g_autoptr (GVariant) after = merge (before, news);
   g_autoptr (GError) error = NULL;
 
-  if (!cs_level_require (self->model, CS_LEVEL_4, "Demands", &error)
-      || !cs_amount_check_list ("Demands", after, &error))
+  if (!cs_amount_check_list ("Demands", after, &error))
     cs_request_return_error (request, error);
   else if (g_variant_equal (before, after))
     answer_unchanged (self, request);
@@ -75,13 +73,7 @@ void
 cs_method_cluster_rebalance (CsEngine *self, CsRequest *request)
 {
   g_autoptr (CsTransaction) change = cs_engine_new_change (self, request);
-  g_autoptr (GError) error = NULL;
 
-  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("Live migration"), &error))
-    {
-      cs_request_return_error (request, error);
-      return;
-    }
   cs_rebalance_decide (self, change);
   if (change->changes->len == 0)
     {

@@ -11,7 +11,6 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -85,13 +84,10 @@ cs_method_group_add_dependency (CsEngine *self, CsRequest *request)
     | get_flag (request, "for-primary", CS_LINK_FOR_PRIMARY) | get_flag (request, "follow-only", CS_LINK_FOLLOW_ONLY)
     | get_flag (request, "prefer-node", CS_LINK_PREFER_NODE);
   const CsLink *link = provider != NULL ? cs_group_links_find (self->model, group, provider) : NULL;
-  g_autoptr (GError) error = NULL;
 
   if (provider == NULL)
     return;
-  if (!cs_level_require (self->model, CS_LEVEL_3, _ ("Group dependencies"), &error))
-    cs_request_return_error (request, error);
-  else if (link != NULL && link->flags == flags)
+  if (link != NULL && link->flags == flags)
     cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS, _ ("Group “%s” already depends on group “%s”"),
                                  cs_group_get_name (group), cs_group_get_name (provider));
   else if (!(flags & (CS_LINK_OPTIONAL | CS_LINK_START_ONLY))

@@ -15,7 +15,6 @@
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -251,8 +250,7 @@ cs_method_node_drill_fence (CsEngine  *self,
   g_variant_lookup (request->options, "watchdog", "b", &tests_watchdog);
   if (!cs_calls_may_start_sequence (self, request) || (!tests_watchdog && !check_fence (self, request, node)))
     return;
-  if (!tests_watchdog || cs_level_require (self->model, CS_LEVEL_5, _("A watchdog drill"), &error))
-    sequence = cs_fence_drill_plan (self, node, tests_watchdog, &error);
+  sequence = cs_fence_drill_plan (self, node, tests_watchdog, &error);
   if (sequence == NULL)
     cs_request_return_error (request, error);
   else

@@ -15,7 +15,6 @@
 #include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-group-steps.h"
-#include "cs-level.h"
 #include "cs-live-moves.h"
 #include "cs-local-data.h"
 #include "cs-method-handlers.h"
@@ -186,18 +185,17 @@ choose_method (CsEngine      *self,
                CsGroup       *group)
 {
   g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
-  g_autofree char *why_not = cs_live_moves_why_not (self, group);
   gboolean is_cold = g_str_equal (request->method, "TestFailover");
   g_autofree char *conflict = NULL;
 
   g_variant_lookup (request->options, "cold", "b", &is_cold);
   conflict = cs_live_moves_why_no_restart (self, group, is_cold);
-  if (conflict != NULL || (!is_cold && why_not != NULL))
+  if (conflict != NULL)
     {
-      refuse (request, group, conflict != NULL ? conflict : why_not);
+      refuse (request, group, conflict);
       return FALSE;
     }
-  for (guint i = 0; i < members->len && is_cold && (why_not != NULL || cs_level_is_reached (self->model, CS_LEVEL_4)); i++)
+  for (guint i = 0; i < members->len && is_cold; i++)
     cs_engine_set (change, CS_OBJECT_GROUP, ((CsGroup *) members->pdata[i])->id, "ColdMove", g_variant_new_boolean (TRUE));
   return TRUE;
 }

@@ -11,7 +11,6 @@
 #include "cs-explain.h"
 #include "cs-harmless.h"
 #include "cs-jobs.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -131,7 +130,7 @@ check_quorum_setting (CsEngine   *self,
   const char *why;
 
   g_variant_lookup (values, "FailoverWithoutQuorum", "b", &is_wanted);
-  if (!is_wanted || group == NULL || group->resources->len == 0 || !cs_level_is_reached (self->model, CS_LEVEL_6))
+  if (!is_wanted || group == NULL || group->resources->len == 0)
     return TRUE;
   why = cs_harmless_why_needs_quorum (self->model, group);
   if (why != NULL)

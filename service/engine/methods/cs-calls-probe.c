@@ -8,7 +8,6 @@
 #include "cs-calls-submit.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -50,17 +49,11 @@ cs_calls_waive_probe (CsEngine *self, CsRequest *request, const char *node_path)
   g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, request->object_id, "Waived"), *message = NULL;
   GVariant *before = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
   CsNode *node = cs_calls_find_node (self, request, node_path);
-  g_autoptr (GError) error = NULL;
   CsTransaction *change;
   GVariantDict waived;
 
   if (node == NULL)
     return;
-  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("Confirming a resource as offline on one node"), &error))
-    {
-      cs_request_return_error (request, error);
-      return;
-    }
   g_variant_dict_init (&waived,
                        before != NULL && g_variant_is_of_type (before, G_VARIANT_TYPE_VARDICT) ? before : NULL);
   g_variant_dict_insert (&waived, node->id, "t", cs_model_get_revision (self->model));

@@ -10,7 +10,6 @@
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-failover-history.h"
-#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-problem-watch.h"
 
@@ -55,15 +54,9 @@ count_states (CsEngine *self, CsObjectKind kind)
 static const CsProblem *
 find_problem (CsEngine *self, CsRequest *request)
 {
-  g_autoptr (GError) error = NULL;
   const CsProblem *problem;
   const char *id;
 
-  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("Acknowledgements"), &error))
-    {
-      cs_request_return_error (request, error);
-      return NULL;
-    }
   g_variant_get_child (request->parameters, 0, "&s", &id);
   problem = g_hash_table_lookup (cs_problem_watch_refresh (self)->by_id, id);
   if (problem == NULL)

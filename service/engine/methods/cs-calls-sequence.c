@@ -9,7 +9,6 @@
 #include "cs-commit.h"
 #include "cs-drill.h"
 #include "cs-engine-state.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-method-handlers.h"
 #include "cs-presence.h"
@@ -22,11 +21,8 @@ gboolean
 cs_calls_may_start_sequence (CsEngine *self, CsRequest *request)
 {
   g_autoptr (CsSequence) active = cs_sequence_read_active (cs_model_get_tree (self->model));
-  g_autoptr (GError) error = NULL;
 
-  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("A drill or an update"), &error))
-    cs_request_return_error (request, error);
-  else if (active != NULL && active->kind == CS_SEQUENCE_UPDATE)
+  if (active != NULL && active->kind == CS_SEQUENCE_UPDATE)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
                                  _ ("An update is running. To follow it, run: cluster update --status"));
   else if (active != NULL)
@@ -123,7 +119,7 @@ cs_method_cluster_drill (CsEngine *self, CsRequest *request)
   if (!cs_calls_may_start_sequence (self, request))
     return;
   g_variant_lookup (request->options, "cold", "b", &is_cold);
-  if (is_cold && cs_level_require (self->model, CS_LEVEL_5, _ ("A drill that boots guests"), &error))
+  if (is_cold)
     g_variant_dict_insert (sequence->data, "cold", "b", TRUE);
   g_variant_get (request->parameters, "(^a&o)", &paths);
   for (guint i = 0; paths[i] != NULL && error == NULL && sequence->steps->len <= MAX_DRILL_STEPS; i++)

@@ -6,7 +6,7 @@
 
 G_BEGIN_DECLS
 
-/* Returns FALSE after refusing @request: the protocol level is too low, a sequence is active, or the cluster is in
+/* Returns FALSE after refusing @request: a sequence is active, or the cluster is in
  * maintenance mode. */
 gboolean cs_calls_may_start_sequence (CsEngine *self, CsRequest *request);
 /* Answers @request with @sequence, and stores it unless only a plan was asked for. */

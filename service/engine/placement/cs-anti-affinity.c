@@ -4,7 +4,6 @@
 #include "cs-anti-affinity.h"
 #include "cs-clone.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-ties.h"
 
 /* Which groups anti-affinity keeps apart. */
@@ -106,8 +105,7 @@ cs_anti_affinity_displaces (CsModel *model, CsGroup *group, CsGroup *rival)
 
   if (cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY)
         <= cs_properties_get_uint (&rival->properties, CS_GROUP_PRIORITY)
-      || (!enforces (group) && !enforces (rival)) || cs_group_is_held (rival)
-      || !cs_level_is_reached (model, CS_LEVEL_4))
+      || (!enforces (group) && !enforces (rival)) || cs_group_is_held (rival))
     return FALSE;
   seen = g_hash_table_new (NULL, NULL);
   return !needs (model, group, rival, seen);

@@ -8,7 +8,6 @@
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-instances.h"
-#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
@@ -329,7 +328,7 @@ is_unchecked (CsEngine *engine, CsResource *role, const CsGroup *instance)
   CsNode *node = cs_model_get_node (engine->model, instance->node);
 
   return cs_properties_get_boolean (&role->properties, CS_RESOURCE_MAINTENANCE)
-         && cs_level_is_reached (engine->model, CS_LEVEL_4) && !node->is_local
+         && !node->is_local
          && cs_probe_applies (engine, resource, node) && cs_probe_get_answer (engine, resource, node) == NULL;
 }
 

@@ -11,7 +11,6 @@
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-local-data.h"
 #include "cs-local-state.h"
 #include "cs-placement-rules.h"
@@ -264,8 +263,7 @@ is_evicted_from (CsPlacement *self,
 
   return g_str_equal (cs_placement_get_owner (self, group), node->id)
          && ((claim != NULL && claim->is_waiting)
-             || (!cs_placement_has_moved (self, group) && cs_placement_rules_evict (self->engine->model, group)))
-         && cs_level_is_reached (self->engine->model, CS_LEVEL_4);
+             || (!cs_placement_has_moved (self, group) && cs_placement_rules_evict (self->engine->model, group)));
 }
 
 /* Returns: (nullable): an enforced rival of @group that cannot be stopped on @node, wherever it should be */
@@ -277,7 +275,7 @@ cs_placement_find_stuck_rival (CsPlacement *self,
   CsModel *model = self->engine->model;
   g_autoptr(GPtrArray) peers = NULL;
 
-  if (!cs_group_links_is_any_enforcing (model) || !cs_anti_affinity_is_tagged (group) || !cs_level_is_reached (model, CS_LEVEL_4))
+  if (!cs_group_links_is_any_enforcing (model) || !cs_anti_affinity_is_tagged (group))
     return NULL;
   peers = cs_placement_list_peers (self, group);
   for (guint i = 0; i < peers->len; i++)

@@ -10,7 +10,6 @@
 #include "cs-engine-state.h"
 #include "cs-fitness.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-migration.h"
 #include "cs-ownership.h"
 #include "cs-phase.h"
@@ -297,8 +296,6 @@ cs_relocation_choose (CsRelocation *self, const GPtrArray *groups)
   CsModel *model = self->placement->engine->model;
   g_autoptr (GPtrArray) tagged = g_ptr_array_new ();
 
-  if (!cs_level_is_reached (model, CS_LEVEL_3))
-    return;
   if (cs_group_links_is_in_use (model))
     reunite (self, groups);
   for (guint i = 0; i < groups->len; i++)

@@ -13,7 +13,7 @@
 
 /*
  * Sends this node's probe results to the others, and receives theirs. The message is an a{sv} with "incarnation" (t),
- * "probe-number" (t, rises) and "probes". It has no "number", so a node of version 0.1 ignores it.
+ * "probe-number" (t, rises) and "probes". It has no "number", which sets it apart from a status.
  *
  * A node that has joined needs all answers, and they are repeated in case a message was lost. Almost all of them are
  * "not running", so these are sent as a summary: "rest-stopped" (t) says that this is the current answer, as of that

@@ -12,7 +12,6 @@
 #include "cs-event.h"
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
@@ -64,7 +63,7 @@ needs_check (CsEngine *self, CsResource *resource)
 {
   if (cs_activity_of_resource (resource) == CS_ACTIVITY_LEFTOVER)
     return cs_doubt_is_open_here (self, resource);
-  return cs_local_state_is_up (resource) && cs_level_is_reached (self->model, CS_LEVEL_4)
+  return cs_local_state_is_up (resource)
          && (cs_resource_is_maintained (resource) || cs_doubt_is_open_here (self, resource)
              || cs_doubt_accepts_role (self, resource));
 }

@@ -12,7 +12,6 @@
 #include "cs-key.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-local-state.h"
 #include "cs-monitoring.h"
 #include "cs-object-keys.h"
@@ -189,12 +188,9 @@ group_changed (CsEngine *self, const char *id, const char *property, GVariant *v
       g_hash_table_remove (self->probes->gates, id);
       return;
     }
-  if (g_str_equal (property, "Hold") && cs_level_is_reached (self->model, CS_LEVEL_5) && cs_probe_is_enabled (self))
+  if (g_str_equal (property, "Hold") && cs_probe_is_enabled (self))
     note_hold (self, group);
-  /* Older nodes do not know these triggers, and would never answer. */
-  for (guint i = 0; i < group->resources->len && (is_released || g_str_equal (property, "Owner"))
-                    && cs_level_is_reached (self->model, CS_LEVEL_4);
-       i++)
+  for (guint i = 0; i < group->resources->len && (is_released || g_str_equal (property, "Owner")); i++)
     {
       CsResource *resource = group->resources->pdata[i];
 
@@ -295,12 +291,8 @@ cs_probes_applied (CsEngine *self, CsApplied *applied)
 void
 cs_probes_end_maintenance (CsEngine *self, CsResource *resource)
 {
-  if (self->probes->is_start_due)
-    return;
-  if (cs_level_is_reached (self->model, CS_LEVEL_4))
+  if (!self->probes->is_start_due)
     probe_everywhere (self, resource, CS_AWAIT_MEMBERS);
-  else
-    suspect_move (self, resource);
 }
 
 /* The cluster stops @resource. If it is in maintenance, it may have been moved by hand, so its restart waits for

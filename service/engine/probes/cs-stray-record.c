@@ -5,7 +5,6 @@
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-presence.h"
@@ -129,7 +128,7 @@ cs_stray_record_look (CsEngine *self)
   CsProbes *probes = self->probes;
   CsNode *here = probes->is_record_due ? cs_presence_get_local_node (self) : NULL;
 
-  if (here == NULL || probes->is_start_due || !cs_level_is_reached (self->model, CS_LEVEL_6) || !cs_lease_is_held (self)
+  if (here == NULL || probes->is_start_due || !cs_lease_is_held (self)
       || !cs_node_is_admitted (here))
     return;
   if (probes->record_us == 0)

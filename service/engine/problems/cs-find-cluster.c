@@ -365,10 +365,6 @@ cs_find_quorum_risk (CsProblemSet *set)
                 "be a voting-only node.");
   if (problem->cause != NULL)
     advice = NULL;
-  if (problem->cause != NULL && problem->cause->kind == CS_PROBLEM_WITNESS_FAILED && nodes->len == 2
-      && witness_votes (set->engine) && set->engine->presence->membership->level < CS_LEVEL_5)
-    advice = _ (
-      "So can a clean shutdown. Before you shut down a node, repair the witness or run: cluster quorum witness none");
   gateway = cs_find_missing_gateway (set, nodes);
   cs_problem_describe (problem, gateway != NULL ? gateway : advice,
                        _ ("The next node failure can cause loss of quorum"));

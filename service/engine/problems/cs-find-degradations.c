@@ -6,7 +6,6 @@
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-find.h"
-#include "cs-level.h"
 #include "cs-serving.h"
 
 /* Turns the degradations that modules report into problems. */
@@ -75,7 +74,7 @@ check_copy (CsProblemSet *set, CsGroup *group, CsResource *resource)
       cs_problem_describe (problem, message, _ ("Resource “%s” is degraded on node “%s”"), problem->name,
                            problem->node);
       if (*control != '\0')
-        cs_problem_offer_control (problem, control, !cs_level_is_reached (set->engine->model, CS_LEVEL_6));
+        cs_problem_offer_control (problem, control);
       cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);
       if (g_str_equal (key, "not-replicating")) /* Redis gives the cause only in its log */
         cs_problem_offer (problem, CS_REMEDY_LOG);

@@ -10,7 +10,6 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failed-starts.h"
-#include "cs-level.h"
 #include "cs-problem-events.h"
 #include "cs-sequence.h"
 
@@ -277,7 +276,7 @@ has_following_alert (CsModel *model)
 
   for (guint i = 0; i < alerts->len; i++)
     if (cs_alert_follows_problems (alerts->pdata[i]))
-      return cs_level_is_reached (model, CS_LEVEL_5);
+      return TRUE;
   return FALSE;
 }
 

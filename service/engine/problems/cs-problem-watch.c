@@ -5,7 +5,6 @@
 #include "cs-engine-state.h"
 #include "cs-find-room.h"
 #include "cs-find.h"
-#include "cs-level.h"
 #include "cs-listening.h"
 #include "cs-presence.h"
 #include "cs-problem-events.h"
@@ -87,7 +86,7 @@ record_events (CsEngine *engine)
   CsProblemWatch *self = engine->problems;
   g_autoptr (CsTransaction) change = NULL;
 
-  if (!cs_presence_leads (engine) || !cs_level_is_reached (engine->model, CS_LEVEL_4))
+  if (!cs_presence_leads (engine))
     {
       g_clear_pointer (&self->differences, g_hash_table_unref);
       return;
@@ -124,9 +123,7 @@ examine_scope (CsEngine *engine)
   if (CLUSTER_TEST_BUILD)
     check_scope (engine, set);
   cs_problem_scope_keep (&self->scope, groups, set);
-  /* An older coordinator would delete the acknowledgement of a merged problem. */
-  if (cs_level_is_reached (engine->model, CS_LEVEL_6))
-    cs_problem_set_merge_nodes (set);
+  cs_problem_set_merge_nodes (set);
   for (guint i = 0; i < all->len; i++)
     n_objects += ((CsGroup *) all->pdata[i])->resources->len;
   self->n_examined += groups->len;

@@ -346,14 +346,12 @@ cs_problem_offer_check (CsProblem *self, CsResource *resource)
          url != NULL && *url != '\0' ? url : "URL");
 }
 
-/* Adds a control of the module, to be run on the problem's resource and node. A service before level 6
- * @needs_input, because it does not pass the node on to the module. */
+/* Adds a control of the module, to be run on the problem's resource and node. */
 void
-cs_problem_offer_control (CsProblem *self, const char *verb, gboolean needs_input)
+cs_problem_offer_control (CsProblem *self, const char *verb)
 {
-  g_autofree char *input = needs_input ? g_strconcat (" node=", CS_WORD (self->node), NULL) : g_strdup ("");
-  g_autofree char *command = g_strdup_printf ("cluster resource control %s %s%s --node=%s", CS_WORD (self->name),
-                                              CS_WORD (verb), input, CS_WORD (self->node));
+  g_autofree char *command = g_strdup_printf ("cluster resource control %s %s --node=%s", CS_WORD (self->name),
+                                              CS_WORD (verb), CS_WORD (self->node));
   GVariant *remedy = g_variant_new_parsed (
     "{'action': <'control'>, 'object': <%o>, 'node': <%s>, 'description': <%s>, 'command': <%s>, 'control': <%s>}",
     self->path, self->node, CS_FORMAT (_ ("Run the control “%s”"), verb), command, verb);

@@ -180,7 +180,7 @@ void cs_problem_offer (CsProblem *self, CsRemedy remedy);
 void cs_problem_offer_for (CsProblem *self, CsRemedy remedy, const char *path, const char *name);
 void cs_problem_offer_on (CsProblem *self, CsRemedy remedy, const char *path, const char *name, const char *node);
 void cs_problem_offer_check (CsProblem *self, CsResource *resource);
-void cs_problem_offer_control (CsProblem *self, const char *verb, gboolean needs_input);
+void cs_problem_offer_control (CsProblem *self, const char *verb);
 char *cs_problem_quote_nodes (const CsProblem *self);
 char *cs_problem_to_text (const CsProblem *self);
 GVariant *cs_problem_to_variant (const CsProblem *self);

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "cluster-plain-reason.h"
 #include "cs-engine-state.h"
 #include "cs-gossip.h"
 #include "cs-hearing.h"
@@ -99,12 +98,6 @@ unpack_reason (CsGossipItem *word,
   const char *cause = text, *remedy = "";
   gboolean is_external = FALSE;
 
-  if (word->is_plain)
-    {
-      word->why = cs_why_from_plain (text);
-      word->cannot_stop = cluster_plain_reason_cannot_stop (word->state == CS_RESOURCE_OFFLINE_PENDING, text);
-      return;
-    }
   if (word->parts != NULL)
     g_variant_get (word->parts, "(&s&sbb)", &cause, &remedy, &is_external, &word->cannot_stop);
   if (*cause != '\0')
@@ -141,7 +134,7 @@ take_word (GHashTable   *words,
     return FALSE;
   if (before != NULL && !before->is_asked_anew && before->round_us == word.round_us && has_same_bytes (before->said, word.said)
       && has_same_bytes (before->health, word.health) && has_same_bytes (before->parts, word.parts)
-      && has_same_bytes (before->check, word.check) && before->is_plain == word.is_plain && before->step == word.step && before->evidence == word.evidence)
+      && has_same_bytes (before->check, word.check) && before->step == word.step && before->evidence == word.evidence)
     {
       before->number = word.number;
       before->revision = word.revision;
@@ -204,7 +197,6 @@ take_items (CsEngine     *self,
   g_autoptr(GHashTable) checks = index_extras (status, "checks", "a{s" CS_HEALTH_RESULT_TYPE "}");
   g_autoptr(GHashTable) diagnoses = index_extras (status, "diagnoses", "a{s" CS_HEALTH_DIAGNOSIS_TYPE "}"), steps = index_extras (status, "steps", "a{s(yy)}");
 
-  common.is_plain = !g_variant_lookup (status, parts_key, "*", NULL);
   for (gsize i = 0, count = g_variant_n_children (items); i < count; i++)
     {
       g_autoptr(GVariant) said = g_variant_get_child_value (items, i), name = g_variant_get_child_value (said, 0);

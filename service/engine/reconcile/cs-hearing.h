@@ -17,7 +17,6 @@ typedef struct
   guchar state;
   gint64 since_us;
   GVariant *parts;       /* (owned) (nullable): CS_GOSSIP_PARTS_TYPE */
-  gboolean is_plain;     /* its sender is older than release 0.4, and sends no parts */
   CsWhy *why;            /* (owned) (nullable) */
   gint64 round_us;       /* of a group: see CsGroupRun */
   gboolean is_cold_held; /* of a group; the rest is of a resource */

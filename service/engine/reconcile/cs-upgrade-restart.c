@@ -10,7 +10,6 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-instances.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -147,8 +146,6 @@ why_hands_off (CsEngine *self, CsResource *resource)
     return g_strdup (_ ("the group is on hold"));
   if (sequence != NULL)
     return g_strdup (_ ("an update or a drill is running"));
-  if (!cs_level_is_reached (self->model, CS_LEVEL_5))
-    return g_strdup (_ ("a node runs an earlier release of the cluster software"));
   if (find_pending (self, resource, CLUSTER_REVIEW_UPGRADED) == NULL)
     return g_strdup (_ ("the package manager has not finished"));
   if (!g_str_equal (cs_node_get_state (node), "up"))

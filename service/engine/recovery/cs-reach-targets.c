@@ -9,7 +9,6 @@
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
 #include "cs-health-url.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-outside-check.h"
 #include "cs-ownership.h"
@@ -103,7 +102,7 @@ add_request (CsEngine *self, CsReachAddress *address, CsResource *served)
   request->port_key = g_strconcat (request->key, "p", NULL);
   request->url = g_steal_pointer (&url);
   request->is_guess = is_guess;
-  request->is_separate = cs_level_is_reached (self->model, CS_LEVEL_6) && *check != '\0'
+  request->is_separate = *check != '\0'
                          && (is_guess || (*setting != '\0' && !g_str_equal (setting, check)));
   g_ptr_array_add (address->requests, request);
 }
@@ -209,8 +208,7 @@ cs_reach_targets_collect (CsEngine *self)
 
   for (guint i = 0; i < order->len; i++)
     g_ptr_array_set_size (((CsReachGroup *) order->pdata[i])->addresses, 0);
-  if (cs_level_is_reached (self->model, CS_LEVEL_5))
-    add_addresses (self);
+  add_addresses (self);
   for (guint i = order->len; i-- > 0;)
     if (((CsReachGroup *) order->pdata[i])->addresses->len == 0)
       {

@@ -5,7 +5,6 @@
 #include "cs-decide.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
 #include "cs-ownership.h"
@@ -173,7 +172,7 @@ cs_sick_instance_is_shunned (CsEngine *self, CsGroup *group)
 {
   Peers peers = survey_peers (group);
 
-  if (!peers.has_healthy || !cs_level_is_reached (self->model, CS_LEVEL_5) || cs_group_is_held (group))
+  if (!peers.has_healthy || cs_group_is_held (group))
     return FALSE;
   for (guint i = 0; i < group->resources->len; i++)
     {

@@ -7,7 +7,6 @@
 #include "cs-engine-state.h"
 #include "cs-explain.h"
 #include "cs-fitness.h"
-#include "cs-level.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-proof.h"
@@ -80,7 +79,7 @@ cs_explain_standbys (CsEngine *self, CsGroup *group, const CsNode *next, CsExpla
 {
   g_autoptr (CsPlacement) placement = NULL;
 
-  if (!cs_level_is_reached (self->model, CS_LEVEL_4) || group->resources->len == 0 || group->state != CS_GROUP_ONLINE)
+  if (group->resources->len == 0 || group->state != CS_GROUP_ONLINE)
     return;
   placement = cs_placement_new (self, NULL);
   for (guint i = 0; i < placement->nodes->len; i++)
@@ -103,7 +102,7 @@ cs_explain_last_fenced (CsEngine *self, CsNode *node, CsExplanation *explanation
 
   if (time_us != 0)
     cs_explain_say (explanation, _ ("Node “%s” was last fenced %s ago."), name, describe_age (self, time_us).text);
-  else if (node->is_up && cs_level_is_reached (self->model, CS_LEVEL_4)
+  else if (node->is_up
            && cs_protection_has_devices (self->model, node))
     cs_explain_say (explanation, _ ("Fencing of node “%s” is untried; “cluster drill --fence %s” tests it."), name,
                     CS_WORD (name));

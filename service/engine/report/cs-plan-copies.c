@@ -9,7 +9,6 @@
 #include "cs-fencing-order.h"
 #include "cs-instances.h"
 #include "cs-key.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-plan.h"
 #include "cs-presence.h"
@@ -203,7 +202,7 @@ cs_plan_copies (CsPlan *plan, const CsTransaction *change)
   for (guint i = 0; i < groups->len; i++)
     if (is_concerned (plan, groups->pdata[i]))
       note_group (plan, groups->pdata[i], nodes);
-  for (guint i = 0; i < change->changes->len && cs_level_is_reached (plan->engine->model, CS_LEVEL_4); i++)
+  for (guint i = 0; i < change->changes->len; i++)
     {
       const CsChange *one = change->changes->pdata[i];
       CsKey key;

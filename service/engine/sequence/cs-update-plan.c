@@ -6,7 +6,6 @@
 #include "cluster-error.h"
 #include "cs-engine-state.h"
 #include "cs-group-steps.h"
-#include "cs-level.h"
 #include "cs-node-steps.h"
 #include "cs-readiness.h"
 #include "cs-update-plan.h"
@@ -114,7 +113,7 @@ add_node (CsEngine *self, CsSequence *sequence, CsNode *node, const CsUpdateOpti
   guint recovery_ms = MAX (options->reboot_timeout_ms, CS_UPDATE_READY_MS);
   CsStep *ready;
 
-  if (is_available (self, node) && *options->command == '\0' && cs_level_is_reached (self->model, CS_LEVEL_5))
+  if (is_available (self, node) && *options->command == '\0')
     cs_sequence_add (sequence, "download", node, NULL, options->command_timeout_ms + REPORT_MS);
   ready = cs_sequence_add (sequence, "ready", node, NULL, CS_UPDATE_READY_MS);
   if (!is_available (self, node))

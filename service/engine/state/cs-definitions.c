@@ -6,7 +6,6 @@
 #include "cs-checkpoint.h"
 #include "cs-definitions.h"
 #include "cs-engine-state.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-presence.h"
 #include "cs-reviews.h"
@@ -25,13 +24,13 @@ find_admitted (CsEngine *self, GVariant *state, const char *key)
   return node != NULL && node->is_up && cs_node_is_admitted (node) ? node : NULL;
 }
 
-/* Whether the nodes sync the definition of @resource. Older nodes expect to find their own definition unchanged. */
+/* Whether the nodes sync the definition of @resource. */
 gboolean
 cs_definitions_apply (CsEngine *self, CsResource *resource)
 {
   return cs_resource_has_trait (resource, CS_TRAIT_HAS_DEFINITION) && resource->type->is_available
          && resource->group != NULL && resource->definition == NULL && resource->parts->len == 0
-         && self->reviews->is_enabled && cs_level_is_reached (self->model, CS_LEVEL_5);
+         && self->reviews->is_enabled;
 }
 
 /* Returns: (transfer none) (nullable): the saved state, if @resource has a definition. @revision is optional */

@@ -5,7 +5,6 @@
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-key.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-object-keys.h"
 #include "cs-presence.h"
@@ -76,7 +75,7 @@ cs_doubts_add_rounds (CsEngine *self, CsTransaction *change)
   /* A service that has just started is no member yet, but its change may be committed once it is. */
   gboolean may_probe =
     cs_probe_is_enabled (self) || !cs_presence_is_member (self, cs_model_get_local_node_id (self->model));
-  guint count = cs_level_is_reached (self->model, CS_LEVEL_4) && may_probe ? change->changes->len : 0;
+  guint count = may_probe ? change->changes->len : 0;
 
   for (guint i = 0; i < count; i++)
     {
@@ -271,7 +270,6 @@ gboolean
 cs_doubt_accepts_role (CsEngine *self, CsResource *resource)
 {
   return cs_resource_is_instance (resource) && cs_resource_is_promotable (resource->definition)
-         && cs_level_is_reached (self->model, CS_LEVEL_5)
          && (cs_group_is_held (resource->group) || cs_probe_get_entry (self, resource)->was_held);
 }
 

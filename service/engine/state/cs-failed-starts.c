@@ -6,7 +6,6 @@
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
-#include "cs-level.h"
 #include "cs-probe-state.h"
 #include "cs-record.h"
 #include "cs-reviews.h"
@@ -98,9 +97,8 @@ choose_crash_key (CsEngine *self, const char *prefix)
 static void
 store (CsEngine *self, const char *key, const char *message)
 {
-  if (cs_level_is_reached (self->model, CS_LEVEL_4))
-    cs_transaction_set (cs_engine_get_record (self), key,
-                        g_variant_new ("(ts)", (guint64) self->now.wall_us, message != NULL ? message : ""));
+  cs_transaction_set (cs_engine_get_record (self), key,
+                      g_variant_new ("(ts)", (guint64) self->now.wall_us, message != NULL ? message : ""));
 }
 
 /* @resource has failed on this node after it had run for a while. */
@@ -135,8 +133,7 @@ cs_failed_starts_note_sick (CsEngine *self, CsResource *resource, const char *me
   g_autofree char *prefix = build_key (resource, cs_model_get_local_node_id (self->model));
   g_autofree char *key = g_strconcat (prefix, CHECK, NULL);
 
-  if (cs_level_is_reached (self->model, CS_LEVEL_5))
-    store (self, key, message);
+  store (self, key, message);
 }
 
 /* Forgets that the health check of @resource failed on the node with the id @node. The record may still be on its way
@@ -146,8 +143,7 @@ cs_failed_starts_forget_sick (CsEngine *self, CsResource *resource, const char *
 {
   g_autofree char *prefix = build_key (resource, node), *key = g_strconcat (prefix, CHECK, NULL);
 
-  if (cs_level_is_reached (self->model, CS_LEVEL_5)
-      && (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL))
+  if (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL)
     cs_transaction_delete (cs_engine_get_record (self), key);
 }
 
@@ -159,7 +155,7 @@ cs_failed_starts_note_missing (CsEngine *self, CsResource *resource, const char 
   CsFailedStart known = { NULL };
 
   unpack (self, resource->id, node, cs_tree_lookup (cs_model_get_tree (self->model), key, NULL), &known);
-  if (g_strcmp0 (known.message, message) == 0 || !cs_level_is_reached (self->model, CS_LEVEL_4))
+  if (g_strcmp0 (known.message, message) == 0)
     return;
   if (message == NULL)
     cs_transaction_delete (cs_engine_get_record (self), key);
@@ -175,8 +171,7 @@ cs_failed_starts_note_success (CsEngine *self, CsResource *resource)
 
   cs_failed_starts_note_missing (self, resource, cs_model_get_local_node_id (self->model), NULL);
   cs_failed_starts_forget_sick (self, resource, cs_model_get_local_node_id (self->model));
-  if (cs_level_is_reached (self->model, CS_LEVEL_4)
-      && (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL))
+  if (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL)
     cs_transaction_delete (cs_engine_get_record (self), key);
 }
 

@@ -6,7 +6,6 @@
 #include "cs-fence-time.h"
 #include "cs-fence-turns.h"
 #include "cs-fencing-order.h"
-#include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
 
@@ -33,7 +32,7 @@ get_slowest_ms (CsEngine *self, CsNode *node)
   return slowest_ms;
 }
 
-/* Call it only for two voters. Release 0.3 knows no measured times, so they count from protocol level 5. */
+/* Call it only for two voters. */
 guint
 cs_fence_turns_get_length_ms (CsEngine *self)
 {
@@ -42,7 +41,7 @@ cs_fence_turns_get_length_ms (CsEngine *self)
   guint least_delay_ms = G_MAXUINT, most_delay_ms = 0, lead_ms;
 
   turn_ms = turn_ms != 0 ? turn_ms : DEFAULT_TURN_MS;
-  for (guint i = 0; i < voters->len && cs_level_is_reached (self->model, CS_LEVEL_5); i++)
+  for (guint i = 0; i < voters->len; i++)
     {
       CsNode *node = cs_model_get_node (self->model, voters->pdata[i]);
       guint slowest_ms = node != NULL ? get_slowest_ms (self, node) : 0;
@@ -110,7 +109,7 @@ cs_fence_turns_find_risky (CsEngine *self, CsNode *node)
 {
   const CsMembership *membership = self->presence->membership;
 
-  if (!cs_membership_is_pair (membership) || !cs_level_is_reached (self->model, CS_LEVEL_5)
+  if (!cs_membership_is_pair (membership)
       || !g_ptr_array_find_with_equal_func (membership->voters, node->id, g_str_equal, NULL))
     return NULL;
   return find_unmeasured (self, node, TRUE);

@@ -9,7 +9,6 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-fencing-intent.h"
-#include "cs-level.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -353,7 +352,7 @@ cs_fencing_record_success (CsEngine *self, CsNode *node, const char *device)
 
   if (device != NULL && cs_fencing_report_if_idle (self, node, device))
     prove_off (self, node, device);
-  if (!cs_level_is_reached (self->model, CS_LEVEL_4) || (sequence != NULL && sequence->kind == CS_SEQUENCE_FENCE_DRILL))
+  if (sequence != NULL && sequence->kind == CS_SEQUENCE_FENCE_DRILL)
     return;
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_same (self, change, CS_OBJECT_NODE, node->id, "Name");

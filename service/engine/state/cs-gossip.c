@@ -5,7 +5,6 @@
 #include "cs-engine-state.h"
 #include "cs-gathering.h"
 #include "cs-gossip.h"
-#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-recovery-state.h"
@@ -151,9 +150,9 @@ add_resource (CsEngine        *self,
   add_parts (extras->resource_parts, resource->id, resource->why, resource->cannot_stop);
   if (run->check.wire != NULL)
     g_ptr_array_add (extras->checks, g_variant_new ("{s@" CS_HEALTH_RESULT_TYPE "}", resource->id, check));
-  if (check != run->check.wire && cs_level_is_reached (self->model, CS_LEVEL_6))
+  if (check != run->check.wire)
     g_ptr_array_add (extras->diagnoses, g_variant_new ("{s*}", resource->id, run->check.wire));
-  if (run->recovery.step != CS_RECOVERY_IDLE && cs_level_is_reached (self->model, CS_LEVEL_6))
+  if (run->recovery.step != CS_RECOVERY_IDLE)
     g_ptr_array_add (extras->steps, g_variant_new ("{s(yy)}", resource->id, run->recovery.step, run->recovery.evidence));
   if (run->health != NULL)
     g_ptr_array_add (extras->health, g_variant_new ("{s@" CS_HEALTH_TYPE "}", resource->id, run->health));

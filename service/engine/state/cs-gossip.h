@@ -15,8 +15,8 @@ G_BEGIN_DECLS
  *                   how often it came online, when it is tried again (0: never), given up
  *   health          optional, a{s CS_HEALTH_TYPE}: for those of the above resources that report any
  *   checks          optional, a{s CS_HEALTH_RESULT_TYPE}: likewise
- *   diagnoses       optional, from level 6, a{s CS_HEALTH_DIAGNOSIS_TYPE}: the full form of some of the checks
- *   steps           optional, from level 6, a{s(yy)}: CsRecoveryStep and CsEvidence
+ *   diagnoses       optional, a{s CS_HEALTH_DIAGNOSIS_TYPE}: the full form of some of the checks
+ *   steps           optional, a{s(yy)}: CsRecoveryStep and CsEvidence
  * The token is the index of the log entry that gave the group to its owner: what is said of another ownership does not count.
  */
 #define CS_GOSSIP_GROUP_TYPE "(styxsb)"
@@ -24,7 +24,7 @@ G_BEGIN_DECLS
 #define CS_GOSSIP_RESOURCE_TYPE "(styxssuaxtxb)"
 #define CS_GOSSIP_RESOURCES_TYPE "a" CS_GOSSIP_RESOURCE_TYPE
 
-/* The parts of a reason: cause, remedy, whether that is external, and whether the resource cannot be stopped. Since release 0.4, every status has both of
+/* The parts of a reason: cause, remedy, whether that is external, and whether the resource cannot be stopped. Every status has both of
  * these dictionaries, by id. They omit the items whose reason is only a cause. */
 #define CS_GOSSIP_PARTS_TYPE "(ssbb)"
 #define CS_GOSSIP_GROUP_PARTS "group-reasons"

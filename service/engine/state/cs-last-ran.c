@@ -5,7 +5,6 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-last-ran.h"
-#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-proof.h"
@@ -61,8 +60,6 @@ cs_last_ran_look (CsEngine *self, CsGroup *group)
   if (runs == (since_us != 0) || (group->part == CS_PART_INSTANCE && cs_group_is_promotable (group->clone)))
     return;
   run->runs_since_us = runs ? self->now.wall_us : 0;
-  if (!cs_level_is_reached (self->model, CS_LEVEL_4))
-    return;
   if (runs)
     close_lost_runs (self, group);
   else if (has_failed_early (self, group, since_us))

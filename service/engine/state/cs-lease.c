@@ -6,7 +6,6 @@
 #include "cs-group-links.h"
 #include "cs-harmless.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-maintenance-state.h"
 #include "cs-pair.h"
 #include "cs-presence.h"
@@ -57,8 +56,7 @@ cs_lease_runs_on (CsEngine *self)
 gboolean
 cs_lease_is_selective (CsEngine *self)
 {
-  return g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_LEASE_LOST), "auto")
-         && cs_level_is_reached (self->model, CS_LEVEL_6);
+  return g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_LEASE_LOST), "auto");
 }
 
 /* Whether @group is harmless, and continues without a lease even if other nodes start it too. */

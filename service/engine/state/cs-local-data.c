@@ -124,9 +124,8 @@ describe_lack (CsEngine *self, CsResource *resource, const CsNode *target, char 
 gboolean
 cs_local_data_is_inspected (CsEngine *self, CsResource *resource)
 {
-  return (cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) != NULL
-          || cs_resource_has_trait (resource, CS_TRAIT_INSPECTABLE))
-         && cs_level_is_reached (self->model, CS_LEVEL_6);
+  return cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) != NULL
+         || cs_resource_has_trait (resource, CS_TRAIT_INSPECTABLE);
 }
 
 /* Whether @group (nullable) has more than one possible owner, and is no clone. */

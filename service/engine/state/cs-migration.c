@@ -7,7 +7,6 @@
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-migration.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
@@ -65,7 +64,6 @@ cs_migration_is_declined (CsEngine *self, CsGroup *group)
   if (!owner->is_local || !self->shutdown->is_begun)
     return FALSE;
   return self->shutdown->is_cluster_wide || cs_migration_is_abandoned (self, group)
-         || !cs_level_is_reached (self->model, CS_LEVEL_4)
          || (cs_migration_has_failed (&migration) && cs_engine_group_run (group)->migration.has_failed_again
              && cs_migration_get_age (self, group) <= self->now.steady_us - self->shutdown->since_us);
 }

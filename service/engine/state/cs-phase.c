@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include "cs-engine-state.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
 #include "cs-object-keys.h"
@@ -147,8 +146,7 @@ has_live_owner (CsEngine *self, CsGroup *group)
 static gboolean
 is_own_instance (CsEngine *self, CsGroup *dependent, CsGroup *provider)
 {
-  return provider->part == CS_PART_INSTANCE && g_str_equal (provider->node, cs_group_get_owner (dependent))
-         && cs_level_is_reached (self->model, CS_LEVEL_4);
+  return provider->part == CS_PART_INSTANCE && g_str_equal (provider->node, cs_group_get_owner (dependent));
 }
 
 /* Whether the instance for @link on the node of @dependent is still on its way to being online. */

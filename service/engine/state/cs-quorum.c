@@ -6,7 +6,6 @@
 #include "cluster-error.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-order.h"
-#include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
 
@@ -201,11 +200,6 @@ cs_quorum_check_votes (CsEngine  *self,
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
                          _("The Corosync quorum device supports only one vote per node. Keep one vote, or remove the "
                            "device from corosync.conf"));
-  else if (votes > 1 && self->presence->membership->level < CS_MEMBERSHIP_WEIGHTS_LEVEL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                 _("More than one vote per node requires protocol level %u. Upgrade all nodes, then run: cluster "
-                   "cluster raise-level"),
-                 CS_MEMBERSHIP_WEIGHTS_LEVEL);
   else
     return TRUE;
   return FALSE;
@@ -246,5 +240,5 @@ cs_quorum_outlasts_departure (CsEngine *self, CsNode *node)
       if (member == NULL || member->is_full || (voter != node && !(cs_node_is_admitted (voter) && voter->is_synced)))
         return FALSE;
     }
-  return witness_votes (self) && voters->len > 1 && self->presence->membership->level >= CS_LEVEL_5;
+  return witness_votes (self) && voters->len > 1;
 }

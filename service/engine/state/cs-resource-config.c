@@ -168,8 +168,7 @@ static void
 add_checkpoints (CsEngine *self, CsResource *resource, gboolean is_start, GVariantBuilder *config)
 {
   cs_dictionary_add (config, "Checkpoints", cs_resource_config_list_checkpoints (self, resource, is_start));
-  if (cs_level_is_reached (self->model, CS_LEVEL_5))
-    cs_dictionary_add (config, "CheckpointVersions", g_variant_new_boolean (TRUE));
+  cs_dictionary_add (config, "CheckpointVersions", g_variant_new_boolean (TRUE));
 }
 
 static void

@@ -6,7 +6,6 @@
 #include "cs-fencing-order.h"
 #include "cs-harmless.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-protection.h"
@@ -42,19 +41,6 @@ cs_unfenced_is_waived (CsEngine *self, CsGroup *group, CsNode *node)
   return cs_safety_is_waived (self->model, group) && !may_keep_running (self, group, node);
 }
 
-/* Below level 6, a node with a trusted watchdog does not freeze its primary, so safe groups wait for proof. */
-static gboolean
-expects_proof (CsEngine *self, CsNode *node)
-{
-  g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
-
-  if (cs_level_is_reached (self->model, CS_LEVEL_6))
-    return FALSE;
-  return cs_protection_is_trusted (self->model, node)
-         || (cs_fencing_has_levels (self, node)
-             && (intent == NULL || (intent->tries == 0 && !cs_fencing_is_held (self, node, intent->id))));
-}
-
 static gint64
 get_waived_us (CsEngine *self, const CsNode *node, gint64 since_us)
 {
@@ -79,7 +65,7 @@ cs_unfenced_get_takeover_us (CsEngine *self, CsGroup *group, CsNode *node)
 
   if (since_us == NULL)
     return G_MAXINT64;
-  if (cs_unfenced_is_enough (self, group, node) && !expects_proof (self, node))
+  if (cs_unfenced_is_enough (self, group, node))
     from_us = MAX (*since_us, cs_fencing_get_return (self, node->id));
   if (cs_unfenced_is_waived (self, group, node))
     from_us = MIN (from_us, get_waived_us (self, node, *since_us));
@@ -111,8 +97,7 @@ cs_unfenced_may_be_replaced (CsEngine *self, CsGroup *group)
   CsNode *here = cs_presence_get_local_node (self);
 
   return !membership->has_quorum && here != NULL && cs_presence_get_margin (self) < 0
-         && cs_safety_is_safe (self->model, group)
-         && (cs_level_is_reached (self->model, CS_LEVEL_6) || !cs_protection_is_trusted (self->model, here));
+         && cs_safety_is_safe (self->model, group);
 }
 
 /* Whether a node that was lost a moment ago, and was not fenced, may still run the safe group of @resource. Any
