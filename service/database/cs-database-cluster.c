@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-database-private.h"
+#include "cs-level.h"
 
 /**
  * cs_database_set_identity:
@@ -56,12 +57,28 @@ cs_database_get_understood (CsDatabase *self)
  * cs_database_get_level:
  * @self: a database
  *
- * Returns: the level of the protocol that the cluster has raised itself to
+ * Returns: the level of the protocol that the cluster has raised itself to, and at least %CS_LEVEL_OLDEST
  */
 guint
 cs_database_get_level (CsDatabase *self)
 {
-  return self->replica != NULL ? cs_replica_get_level (self->replica) : 1;
+  return cs_database_is_unraised (self) ? CS_LEVEL_OLDEST : cs_replica_get_level (self->replica);
+}
+
+/* Whether the log has not reached CS_LEVEL_OLDEST: it is new, or an earlier release has left it at a lower level. */
+gboolean
+cs_database_is_unraised (CsDatabase *self)
+{
+  return self->replica == NULL || cs_replica_get_level (self->replica) < CS_LEVEL_OLDEST;
+}
+
+/* Whether this node must stay apart from releases before 0.6. It acts at CS_LEVEL_OLDEST even if the log has a lower
+ * level, and they would not. A database that is being fetched shows the cluster's level only when it is up to date. */
+gboolean
+cs_database_is_exclusive (CsDatabase *self)
+{
+  self->is_exclusive = cs_database_is_unraised (self) && (self->is_exclusive || cs_database_is_synced (self));
+  return self->is_exclusive;
 }
 
 /**

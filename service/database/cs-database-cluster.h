@@ -36,6 +36,8 @@ void            cs_database_set_understood  (CsDatabase            *self,
                                              guint                  level);
 guint           cs_database_get_understood  (CsDatabase            *self);
 guint           cs_database_get_level       (CsDatabase            *self);
+gboolean        cs_database_is_unraised     (CsDatabase            *self);
+gboolean        cs_database_is_exclusive    (CsDatabase            *self);
 void            cs_database_raise_level     (CsDatabase            *self,
                                              guint                  level,
                                              guint                  timeout_ms,

@@ -99,6 +99,7 @@ struct _CsDatabase
   CsWitnessOrder *order;   /* (nullable): for the witness, not answered yet */
   CsDatabaseStanding standing;
   gboolean has_new_voters;
+  gboolean is_exclusive; /* see cs_database_is_exclusive() */
   guint32 disputant;       /* that was told of */
 
   GHashTable *submissions; /* token -> CsSubmission */

@@ -175,6 +175,7 @@ cs_database_open (CsDatabase  *self,
   self->turn = cs_database_turn_new (self);
   self->handed = cs_replica_get_applied (self->replica);
   self->was_full = cs_replica_is_full (self->replica);
+  self->is_exclusive = cs_tree_lookup (tree, "/cluster/Name", NULL) != NULL;
   cs_database_backup_begin (self);
   cs_database_pump (self, FALSE);
   return TRUE;

@@ -8,6 +8,7 @@
 #include "cs-event.h"
 #include "cs-first-start.h"
 #include "cs-lease-record.h"
+#include "cs-level.h"
 #include "cs-problem-watch.h"
 #include "cs-service-private.h"
 #include "cs-witness-vote.h"
@@ -203,6 +204,27 @@ found (CsService *self)
   cs_database_submit (self->database, first, 0, founded, g_object_ref (self));
 }
 
+static void
+raised (guint64       index,
+        const GError *error,
+        gpointer      user_data)
+{
+  g_autoptr(CsService) self = user_data;
+
+  self->is_raising = FALSE;
+}
+
+/* The nodes already act at this level. With the entry, an earlier release that returns does so too, or stops. */
+static void
+raise_to_oldest_level (CsService *self)
+{
+  if (self->is_raising || !cs_database_is_unraised (self->database) || !cs_database_leads (self->database)
+      || cs_tree_lookup (cs_model_get_tree (self->model), "/cluster/Name", NULL) == NULL)
+    return;
+  self->is_raising = TRUE;
+  cs_database_raise_level (self->database, CS_LEVEL_OLDEST, 0, raised, g_object_ref (self));
+}
+
 /* What opening the database found is for the record once there is one: a leader is known, and this node is up to date again. */
 static void
 record_recovery (CsService *self)
@@ -281,6 +303,7 @@ cs_service_look_at_cluster (CsService *self)
   cs_members_show_types (cs_cluster_get_members (self->cluster), self->model);
   cs_service_show_witness (self);
   found (self);
+  raise_to_oldest_level (self);
   record_recovery (self);
   record_full (self);
   if (self->node_list != NULL)

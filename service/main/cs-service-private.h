@@ -96,6 +96,7 @@ struct _CsService
   gboolean is_running;     /* the engine has begun */
   gboolean has_caught_up;  /* it has what the cluster did before it was started */
   GPtrArray *unwritten;    /* GVariant: events that are not in the journal yet */
+  gboolean is_raising;     /* the entry for CS_LEVEL_OLDEST is on its way */
   gboolean is_founding;    /* the first entries of a new cluster are on their way */
   guint restart_id;        /* source that ends the longer lease for a restart of Corosync */
   guint lease_ms;          /* as it follows from the network's times; 0: they are not known yet */

@@ -369,6 +369,7 @@ cs_cluster_new (const CsIdentity *identity,
   self->members = cs_members_new (identity->node);
   self->forward = cs_forward_new (send_forwarded, handle_forwarded, self);
   self->peers = cs_peers_new (driver, run_dir, identity->node, cs_identity_get_tag (identity->cluster_id), cs_database_get_incarnation (database), cs_database_get_understood (database));
+  cs_peers_set_exclusive (self->peers, (CsPeersIsExclusive) cs_database_is_exclusive, database);
   return self;
 }
 

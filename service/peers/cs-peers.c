@@ -28,6 +28,8 @@ struct _CsPeers
   gboolean has_skipped; /* the last repeat of this node's news */
   guint skips_left;
   guint level;
+  CsPeersIsExclusive is_exclusive; /* (nullable) */
+  gpointer exclusive_data;
   CsView *view;
   GHashTable *heard; /* node -> gint64, monotonic time of its last frame, to whomever */
   GHashTable *left;  /* set of nodes whose Corosync was stopped in order */
@@ -60,7 +62,7 @@ complain (CsPeers      *self,
   self->dropped++;
   if (self->complained_us != 0 && now_us - self->complained_us < COMPLAIN_US)
     return;
-  g_warning (_("Ignored a malformed message from node %u (%u so far): %s"), node, self->dropped, error->message);
+  g_warning (_("Ignored a message from node %u (%u so far): %s"), node, self->dropped, error->message);
   self->complained_us = now_us;
 }
 
@@ -223,6 +225,8 @@ message_cb (CsDriver *driver,
       return;
     }
   message = cs_message_from_frame (frame, self->tag, node, &error);
+  if (message != NULL && self->is_exclusive != NULL && self->is_exclusive (self->exclusive_data) && !cs_message_check_sender (message, &error))
+    g_clear_pointer (&message, cs_message_unref);
   if (message == NULL)
     complain (self, node, error);
   if (message == NULL || !is_genuine (self, message))
@@ -364,6 +368,7 @@ cs_peers_send (CsPeers    *self,
     {
       self->incarnation = MAX (self->incarnation, messages[i]->incarnation); /* a replica that has begun anew has a higher one */
       messages[i]->level = self->level;
+      messages[i]->is_exclusive = self->is_exclusive != NULL && self->is_exclusive (self->exclusive_data);
       messages[i]->from = self->node;
       messages[i]->incarnation = self->incarnation;
       messages[i]->sequence = ++self->sequence;
@@ -447,6 +452,16 @@ CsDriver *
 cs_peers_get_driver (CsPeers *self)
 {
   return self->driver;
+}
+
+/* While @is_exclusive returns TRUE, this node and those of releases before 0.6 do not hear each other. */
+void
+cs_peers_set_exclusive (CsPeers            *self,
+                        CsPeersIsExclusive  is_exclusive,
+                        gpointer            user_data)
+{
+  self->is_exclusive = is_exclusive;
+  self->exclusive_data = user_data;
 }
 
 /* See cs_copies_note_fenced(). */

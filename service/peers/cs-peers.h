@@ -23,9 +23,12 @@ G_BEGIN_DECLS
 #define CS_TYPE_PEERS (cs_peers_get_type ())
 G_DECLARE_FINAL_TYPE (CsPeers, cs_peers, CS, PEERS, GObject)
 
+typedef gboolean (*CsPeersIsExclusive) (gpointer user_data);
+
 CsPeers      *cs_peers_new      (CsDriver *driver, const char *run_dir, guint32 node, guint64 tag, guint64 incarnation, guint level);
 gboolean      cs_peers_open     (CsPeers *self, GError **error);
 void          cs_peers_close    (CsPeers *self);
+void          cs_peers_set_exclusive (CsPeers *self, CsPeersIsExclusive is_exclusive, gpointer user_data);
 void          cs_peers_send     (CsPeers *self, CsMessage **messages, guint count);
 void          cs_peers_send_new (CsPeers *self, CsMessageType type, guint32 to, GVariant *payload);
 const CsView *cs_peers_get_view (CsPeers *self);

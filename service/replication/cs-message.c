@@ -8,6 +8,7 @@
 
 #include "cluster-error.h"
 #include "cs-checksum.h"
+#include "cs-level.h"
 #include "cs-message.h"
 
 /*
@@ -16,6 +17,7 @@
  */
 #define MAGIC "CLU1"
 #define MAJOR 1
+#define MAJOR_EXCLUSIVE 2 /* the same frame, which releases before 0.6 drop as incompatible */
 #define OFFSET_MAJOR 4
 #define OFFSET_LEVEL 5
 #define OFFSET_TYPE 6
@@ -226,7 +228,7 @@ cs_message_to_frame (const CsMessage *self,
   guint8 *frame = g_malloc0 (size);
 
   memcpy (frame, MAGIC, sizeof MAGIC - 1);
-  frame[OFFSET_MAJOR] = MAJOR;
+  frame[OFFSET_MAJOR] = self->is_exclusive ? MAJOR_EXCLUSIVE : MAJOR;
   frame[OFFSET_LEVEL] = self->level;
   put_16 (frame + OFFSET_TYPE, self->type);
   put_32 (frame + OFFSET_LENGTH, length);
@@ -253,7 +255,7 @@ check_header (const guint8  *frame,
 
   if (size < CS_MESSAGE_HEADER_SIZE || memcmp (frame, MAGIC, strlen (MAGIC)) != 0)
     what = _("it is not a cluster service message; another program is using the same Corosync process group");
-  else if (frame[OFFSET_MAJOR] != MAJOR)
+  else if (frame[OFFSET_MAJOR] != MAJOR && frame[OFFSET_MAJOR] != MAJOR_EXCLUSIVE)
     {
       code = CLUSTER_ERROR_INCOMPATIBLE;
       what = _("its version is incompatible; upgrade the older of the two nodes");
@@ -321,10 +323,24 @@ cs_message_from_frame (GBytes   *frame,
     }
   self = cs_message_new (get_16 (data + OFFSET_TYPE), from, get_32 (data + OFFSET_TO), payload);
   self->level = data[OFFSET_LEVEL];
+  self->is_exclusive = data[OFFSET_MAJOR] == MAJOR_EXCLUSIVE;
   self->incarnation = get_64 (data + OFFSET_INCARNATION);
   self->epoch = get_64 (data + OFFSET_EPOCH);
   self->sequence = get_64 (data + OFFSET_SEQUENCE);
   return self;
+}
+
+/* Whether a node that sends exclusive messages may hear @self. */
+gboolean
+cs_message_check_sender (const CsMessage  *self,
+                         GError          **error)
+{
+  if (self->is_exclusive || self->level >= CS_LEVEL_7)
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
+               _("That node runs a release before 0.6, and the cluster is below protocol level %u, so the two nodes cannot "
+                 "work together. Shut the cluster down, and upgrade all nodes"), CS_LEVEL_OLDEST);
+  return FALSE;
 }
 
 /**

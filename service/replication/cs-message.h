@@ -80,6 +80,7 @@ typedef enum
  * CsMessage:
  * @type: a #CsMessageType
  * @level: of the protocol, as the sender speaks it
+ * @is_exclusive: releases before 0.6 must not hear it
  * @from: the sender
  * @to: for whom; 0: for all
  * @incarnation: of the sender: rises with every start of its service
@@ -95,6 +96,7 @@ typedef struct
 {
   CsMessageType type;
   guint8 level;
+  gboolean is_exclusive;
   guint32 from;
   guint32 to;
   guint64 incarnation;
@@ -111,6 +113,7 @@ CsMessage  *cs_message_ref              (CsMessage *self);
 void        cs_message_unref            (CsMessage *self);
 GBytes     *cs_message_to_frame         (const CsMessage *self, guint64 cluster_tag);
 CsMessage  *cs_message_from_frame       (GBytes *frame, guint64 cluster_tag, guint32 from, GError **error);
+gboolean    cs_message_check_sender (const CsMessage *self, GError **error);
 gboolean    cs_message_frame_passes_by  (GBytes *frame, guint32 node);
 const char *cs_message_type_to_string   (CsMessageType type);
 const char *cs_message_type_get_payload (CsMessageType type);

@@ -8,6 +8,7 @@
 #include "cs-database-cluster.h"
 #include "cs-event.h"
 #include "cs-first-start.h"
+#include "cs-level.h"
 #include "cs-initial-values.h"
 
 static CsTransaction *
@@ -127,6 +128,8 @@ cs_first_start_run (CsDatabase  *database,
     }
   if (is_new)
     cs_first_start_set_level (database);
+  else if (cs_database_is_unraised (database))
+    cs_database_raise_level (database, CS_LEVEL_OLDEST, 0, NULL, NULL);
   if (is_new && !commit_and_wait (database, make_cluster (cluster_name, id, CS_FIRST_NODE_ID, node_name), error))
     return FALSE;
   return record_recovery (database, model, error);

@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cs-host-name.h"
+#include "cs-level.h"
 #include "cs-setup-calls.h"
 #include "cs-setup-client.h"
 #include "cs-setup-token.h"
@@ -231,7 +232,7 @@ check_name (const char  *name,
  * @by_version: (nullable): of its service
  * @understood: highest level that a machine understands
  * @version: (nullable): of that machine's service
- * @error: %CLUSTER_ERROR_INCOMPATIBLE: that is too old, and how to help it
+ * @error: %CLUSTER_ERROR_INCOMPATIBLE: one of the two is too old, and how to help it
  *
  * Returns: whether the machine can join the cluster
  */
@@ -242,6 +243,13 @@ cs_setup_calls_check_level (guint        spoken,
                             const char  *version,
                             GError     **error)
 {
+  if (spoken < CS_LEVEL_OLDEST)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
+                   _("version: The cluster is at protocol level %u, but the joining machine needs at least level %u. Upgrade "
+                     "the cluster and raise its level, then join again"), spoken, CS_LEVEL_OLDEST);
+      return FALSE;
+    }
   if (spoken <= understood)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,

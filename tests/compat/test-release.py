@@ -24,6 +24,8 @@ from witness_server import OK, Server
 VERSION, COMMIT, PART = sys.argv[1:]
 RELEASE = SOURCE / "tests/compat" / VERSION
 HAS_PROGRAMS = (RELEASE / "include").exists()
+# A database at a lower protocol level is raised to this one.
+OLDEST_LEVEL = 6
 
 
 def recorded(name):
@@ -62,7 +64,10 @@ class Installed(unittest.TestCase):
                 if "json" in sample:
                     self.assert_keeps(interfaces.json_shape(sample["json"]),
                                       interfaces.json_shape(json.loads(done.stdout or done.stderr)))
-                if "output" in sample:
+                if "Name,ProtocolLevel,Coordinator" in sample["command"]:
+                    name, level, coordinator = sample["output"].split()
+                    self.assertEqual(done.stdout.split(), [name, str(max(int(level), OLDEST_LEVEL)), coordinator])
+                elif "output" in sample:
                     self.assertEqual(done.stdout, sample["output"])
 
     def open_database(self, program=None, extra_types=()):

@@ -1,6 +1,6 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# A cluster below protocol level 3 refuses files and backups that use its features, until the level is raised.
+# A cluster below protocol level 7 refuses files and backups that use its features, until the level is raised.
 set -euo pipefail
 source_dir=${CLUSTER_SOURCE_DIR:?the source directory}
 # shellcheck source=tests/service/service.bash
@@ -11,36 +11,30 @@ names=(--cluster-name=lab --node-name=n1)
 
 start_bus
 mkdir "${place:?}/new" "$place/old"
+install -m 644 -t "$place/types" "${build:?}"/plugins/generic-application/*.{so,type}
 start_service "$place/new" "${names[@]}"
 cluster group create web
-cluster group set web 'PlacementRules=require site = east'
-cluster attribute set site east --node=n1
-for format in 1 2; do cluster config export --format=$format >"$place/format-$format"; done
+cluster resource create app --group=web --type=generic-application CommandLine=/bin/true HealthCheck=none
+cluster config export --format=3 >"$place/export"
 cluster database backup
 backup=$(find "$place/new" -name 'cluster-*.db' | sort | tail -n 1)
 end_service TERM
 
-start_service "$place/old" "${names[@]}" --protocol-level=2
-install -m 600 "$backup" "$place/old/level-3.db"
+start_service "$place/old" "${names[@]}" --protocol-level=6
+install -m 600 "$backup" "$place/old/level-7.db"
 cluster config export >"$place/before"
 
 step "an import is refused"
-for format in 1 2; do refused "$raise" cluster config apply "$place/format-$format" --yes; done
-for lines in '[node n1]|Attributes.site = east' '[cluster]|Attributes.site = east' '[group g]|Clone = yes' \
-  '[group g]|PlacementRules = require a = 1' '[group g]|EnforceAntiAffinity = yes' \
-  '[group g]|[group h]|DependsOn.g = anywhere'; do
-  tr '|' '\n' <<<"format = 2|$lines" >"$place/part"
-  refused "$raise" cluster config apply "$place/part" --merge --yes
-done
+refused "$raise" cluster config apply "$place/export" --yes
 
 step "a restore is refused"
-refused "$raise" cluster database restore "$place/old/level-3.db" --confirm=lab
+refused "$raise" cluster database restore "$place/old/level-7.db" --confirm=lab
 cluster config export | diff "$place/before" -
 
 step "the command in the message helps"
 end_service TERM
 start_service "$place/old"
-refused "$raise" cluster config apply "$place/format-2" --yes
+refused "$raise" cluster config apply "$place/export" --yes
 cluster cluster raise-level --yes --confirm=lab
-cluster database restore "$place/old/level-3.db" --confirm=lab
-[ "$(cluster attribute get site --node=n1)" = east ] || die "the attribute was not restored"
+cluster database restore "$place/old/level-7.db" --confirm=lab
+[ "$(cluster resource show app -g HealthCheck)" = none ] || die "the setting was not restored"

@@ -108,6 +108,62 @@ hear (CsDriver      *driver,
   cs_driver_tell_message (driver, 2, frame);
 }
 
+static void
+hear_level (CsDriver *driver,
+            guint     level)
+{
+  g_autoptr(CsMessage) message = cs_message_new (CS_MESSAGE_STATUS, 2, 0, g_variant_new_parsed ("@a{sv} {}"));
+  g_autoptr(GBytes) frame = NULL;
+
+  message->incarnation = 1;
+  message->level = level;
+  frame = cs_message_to_frame (message, 7);
+  cs_driver_tell_message (driver, 2, frame);
+}
+
+static gboolean
+read_flag_cb (gpointer flag)
+{
+  return *(gboolean *) flag;
+}
+
+static void
+note_major_cb (CsDriver *driver,
+               guint     node,
+               GBytes   *frame,
+               guint    *major)
+{
+  *major = ((const guint8 *) g_bytes_get_data (frame, NULL))[4];
+}
+
+/* Releases before 0.6 read only frames of the major version 1. */
+START_TEST (an_exclusive_node_and_an_earlier_release_do_not_hear_each_other)
+{
+  g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
+  g_autoptr(CsPeers) peers = cs_peers_new (driver, "/nonexistent", CS_STANDALONE_NODE, 7, 1, 7);
+  gboolean is_exclusive = TRUE;
+  guint major = 0;
+
+  g_signal_connect_swapped (peers, "message", G_CALLBACK (count_cb), &n_messages);
+  g_signal_connect (driver, "message", G_CALLBACK (note_major_cb), &major);
+  ck_assert (cs_peers_open (peers, NULL));
+  cs_peers_set_exclusive (peers, read_flag_cb, &is_exclusive);
+  hear_level (driver, 6);
+  ck_assert_uint_eq (n_messages, 0);
+  hear_level (driver, 7);
+  ck_assert_uint_eq (n_messages, 1);
+  say (peers, CS_MESSAGE_STATUS, FALSE);
+  ck_assert_uint_eq (major, 2);
+
+  is_exclusive = FALSE;
+  hear_level (driver, 6);
+  ck_assert_uint_eq (n_messages, 3);
+  say (peers, CS_MESSAGE_STATUS, FALSE);
+  ck_assert_uint_eq (major, 1);
+  cs_peers_close (peers);
+}
+END_TEST
+
 START_TEST (only_a_large_cluster_skips_repeats)
 {
   g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
@@ -265,6 +321,7 @@ main (void)
   g_log_set_always_fatal (G_LOG_LEVEL_CRITICAL);
   tcase_set_timeout (tcase, 20);
   tcase_add_test (tcase, dropped_news_are_noticed_once);
+  tcase_add_test (tcase, an_exclusive_node_and_an_earlier_release_do_not_hear_each_other);
   tcase_add_test (tcase, only_a_large_cluster_skips_repeats);
   tcase_add_test (tcase, a_loss_ends_the_skipping);
   tcase_add_test (tcase, one_node_leaves_and_the_next_gives_no_answer);

@@ -45,6 +45,7 @@ refused 'name: ' cluster create '' "--address=$address"
 refused 'name: ' cluster join no-such-host.invalid
 refused 'token' cluster join --token=nonsense
 refused 'version 7.0.0 at protocol level 99' cluster join --token="$("$source_dir/tests/service/make-token.py" 99 7.0.0 "$address")"
+refused 'at least level 6' cluster join --token="$("$source_dir/tests/service/make-token.py" 5 0.4.0 "$address")"
 refused 'dry run' setup Create Finance '{}' "{'plan': <true>}"
 refused 'FencingPolicy' setup Create Finance "{'FencingPolicy': <'none'>}" '{}'
 [ -z "$(find "$place/corosync" "$place/state" -mindepth 1 -not -name '.*')" ] || die "something was written: $(ls "$place/corosync" "$place/state")"
