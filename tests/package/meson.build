@@ -7,6 +7,7 @@ test('package-lifecycle', bash, args: [files('test-package-lifecycle.sh'), meson
 test('self-upgrade', bash, args: [files('test-self-upgrade.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1800)
 test('release-upgrade', bash, args: [files('test-release-upgrade.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 3000)
 test('apt-repository', bash, args: files('test-apt-repository.sh'), suite: ['house', 'tier2'], timeout: 120)
+test('upgrade-gate', bash, args: [files('test-upgrade-gate.sh'), resource_monitor, meson.project_version()], suite: 'house')
 test('package-names', bash, args: files('test-package-names.sh'), suite: 'house')
 test('ansible', bash, args: [files('test-ansible.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 test('ansible-syntax', bash, args: files('test-ansible-syntax.sh'), suite: ['house', 'tier2'], timeout: 60)
