@@ -146,6 +146,27 @@ install_tree ()
   on "$1" sh -c 'systemd-sysusers; systemd-tmpfiles --create --prefix=/run/cluster; systemctl reload dbus; systemctl daemon-reload'
 }
 
+# shut_down NODE...: shuts down the cluster of these nodes, and waits until their monitors have ended.
+shut_down ()
+{
+  local node
+
+  on "$1" cluster cluster shutdown --confirm=lab --yes
+  for node; do within 120 has_no_cluster_process "$node"; done
+}
+has_no_cluster_process () { [ -z "$(on "$1" systemctl list-units --no-legend --state=active,deactivating clusterd.service 'cluster-resource-monitor@*')" ]; }
+
+# stop_and_upgrade NODE...: upgrades all nodes of a cluster whose release allows no rolling upgrade.
+stop_and_upgrade ()
+{
+  local node
+
+  shut_down "$@"
+  for node; do install_tree "$node"; done
+  for node; do on "$node" systemctl start clusterd; done
+  within 60 are_up "$@"
+}
+
 # upgrade_node NODE: upgrades one of three running nodes.
 upgrade_node ()
 {

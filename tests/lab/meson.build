@@ -27,7 +27,6 @@ test('real-guest', bash, args: real_guest, suite: ['lab', 'long'], timeout: 2400
 test('real-guest-debian-13', bash, args: [real_guest, 'trixie'], suite: ['lab', 'long'], timeout: 2400)
 test('from-pacemaker', bash, args: [files('test-from-pacemaker.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('migration-transports', bash, args: [files('test-migration-transports.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
-test('upgrade-migration', bash, args: [files('test-upgrade-migration.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('office-servers', bash, args: [files('test-office-servers.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 20)
 foreach name : ['readme', 'postgresql-replicated', 'postgresql-unfenced']
@@ -80,7 +79,6 @@ test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root(
 test('upgrade-postgresql', bash, args: [files('test-upgrade-postgresql.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 test('upgrade-site', bash, args: [files('test-upgrade-site.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 test('own-servers', bash, args: [files('test-own-servers.sh'), meson.project_build_root()], suite: 'lab', timeout: 900)
-test('upgrade-0.4', bash, args: [files('test-upgrade-newest.sh'), meson.project_build_root(), '--from-0.4'], suite: 'lab', timeout: 900, priority: 10)
 test('upgrade-newest', bash, args: [files('test-upgrade-newest.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 900, priority: 10)
 test('update', bash, args: [files('test-update.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('update-apt', bash, args: [files('test-update-apt.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
@@ -97,7 +95,6 @@ foreach name : ['guest-capacity', 'postgresql-recovery', 'update-faults', 'witne
   test(name + '-short', bash, args: [files('test-' + name + '.sh'), meson.project_build_root(), '--short'],
     suite: name == 'witness-server' ? ['lab', 'tier1'] : 'lab', timeout: 600, priority: 10)
 endforeach
-test('upgrade-jobs', bash, args: [files('test-upgrade-jobs.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('cron-jobs', bash, args: [files('test-cron-jobs.sh'), meson.project_build_root()], suite: 'lab', timeout: 1200)
 test('scheduled-jobs', bash, args: [files('test-scheduled-jobs.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 test('guest-ceph', bash, args: [files('test-guest-ceph.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 2400)

@@ -15,8 +15,6 @@ need_lab
 released=$("$here/../compat/build-release.sh" 175650d4)
 open_lab upgrade-guests 3 "$1"
 
-has_no_old_monitor () { ! says "cluster-resource-monitor (deleted)" "$1" sh -c 'ls -l /proc/[0-9]*/exe'; }
-
 step "release 0.3 leaves two outdated definitions on n1, and one of them is edited there"
 "$lab" up 3 --tree "$released" --setup "$here/hypervisor-setup.sh"
 make_cluster 3
@@ -28,33 +26,19 @@ for guest in plain edited; do
 done
 on n1 virsh --quiet desc edited --config rival
 
-step "a guest migrates between the releases with its changes"
-upgrade_node n3
-on n1 cluster move plain n3
-on n3 virsh --quiet desc plain --config newest
-within 30 on n2 grep --recursive --quiet --text '<description>newest' /var/lib/cluster
-on n1 cluster move plain n2 --cold
-expect_guest plain n2 2
-says newest n2 virsh desc plain || wrong "the change is lost"
-
 step "after the upgrade, only the edited definition is left, as a conflict"
-upgrade_node n2
-upgrade_node n1
-within 60 on n1 cluster cluster raise-level --yes
+stop_and_upgrade n1 n2 n3
 within 60 is_defined_only_on n2 plain
-within 60 says "failed to get domain" n3 virsh domuuid plain
 within 60 says definition-conflict:edited-machine:n1 n2 cluster problems --json
 ! says definition-conflict:plain n2 cluster problems --json || wrong "an unedited definition is a conflict"
 says rival n1 virsh desc edited || wrong "the edited definition is lost"
-# The resource monitor of release 0.3 does not know the command. It exits when it has been idle for ten seconds.
-within 60 has_no_old_monitor n1
 on n2 cluster resource control edited-machine use-saved node=n1 --node=n1
 is_defined_only_on n2 edited || wrong "n1 still has the guest"
 expect_guest plain n2 2
-expect_guest edited n2 1
+expect_guest edited n2 2
 
-step "a guest that still runs in the old resource monitor takes its definition along"
+step "a guest takes its definition along"
 on n1 cluster move edited n1
 within 60 is_defined_only_on n1 edited
 says newer n1 virsh desc edited --config || wrong "the guest has an old definition"
-expect_guest edited n1 1
+expect_guest edited n1 2

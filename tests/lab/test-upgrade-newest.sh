@@ -5,7 +5,7 @@
 # its health check, a checkpoint of several chunks, the record of outages, the saved state of a guest, an enabled unit
 # from a template, and an adopted unit.
 #
-#   test-upgrade-newest.sh BUILD_DIRECTORY [--from-0.4]
+#   test-upgrade-newest.sh BUILD_DIRECTORY
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -16,8 +16,6 @@ here=$(dirname "$(readlink -f "$0")")
 need_lab
 hash busybox curl || { echo "needs: apt-get install busybox curl"; exit 77; }
 commit=3eaf4db6 old_version=0.5.0 old_level=6 units=(shop wiki)
-# That release could not adopt a unit.
-[ "${2:-}" != --from-0.4 ] || commit=964f8096 old_version=0.4.0 old_level=5 units=(shop)
 released=$("$here/../compat/build-release.sh" $commit)
 open_lab upgrade-newest 2 "$1"
 
@@ -88,10 +86,8 @@ for node in n1 n2; do
   done
 done
 on n1 sh -ec 'cluster group create shop --template=service --set=unit=shop.service; cluster move shop n1; cluster online shop'
-if [ $old_version = 0.5.0 ]; then
-  on n1 sh -ec 'systemctl start wiki; cluster adopt wiki --data=none --yes'
-  for node in n1 n2; do boots_as $node wiki disabled; done
-fi
+on n1 sh -ec 'systemctl start wiki; cluster adopt wiki --data=none --yes'
+for node in n1 n2; do boots_as $node wiki disabled; done
 start_guest n1 guest --nvram
 on n1 sh -ec "printf old | dd of=$nvram conv=notrunc status=none; virsh --quiet desc guest --config saved"
 adopt_guest n1 guest

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Tests the Debian packages on three machines that have nothing of the product: install, create, join, upgrade, remove,
-# reinstall, fail over and purge. The first node starts with release 0.1, installed from source, and switches to the packages.
+# reinstall, fail over and purge. The first node starts with release 0.5, installed from source, and switches to the packages.
 #
 #   test-package-lifecycle.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -16,9 +16,9 @@ need_lab
 need_package_tools
 "$here/../package/build-once.sh" "$1"
 packages=$(readlink -f "$1")/packages
-# A minimal system lacks the libraries of release 0.1, and a tarball lacks its history (77). Then all nodes start with the packages.
+# A minimal system lacks the libraries of release 0.5, and a tarball lacks its history (77). Then all nodes start with the packages.
 released=
-[ -n "${CLUSTER_LAB_ROOT:-}" ] || released=$("$here/../compat/build-release.sh" ee51772) || [ $? = 77 ]
+[ -n "${CLUSTER_LAB_ROOT:-}" ] || released=$("$here/../compat/build-release.sh" 3eaf4db6) || [ $? = 77 ]
 
 export CLUSTER_LAB=package-$$
 machines=3
@@ -102,9 +102,9 @@ group_is n1 web online $owner || on n1 cluster move web $owner
 within 60 serves n2 $owner
 
 if [ -n "$released" ]; then
-  step "the packages replace release 0.1 and restart only clusterd"
+  step "the packages replace release 0.5 and restart only clusterd"
   install_without_restart $owner old
-  [ "$(on n1 cluster node show n1 -g Version)" != 0.1.0 ] || wrong "n1 still runs release 0.1"
+  [ "$(on n1 cluster node show n1 -g Version)" != 0.5.0 ] || wrong "n1 still runs release 0.5"
 fi
 
 step "an upgrade restarts only clusterd"

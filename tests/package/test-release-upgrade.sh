@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Upgrades three nodes from the packages of release 0.3 through a signed repository, while clients use a web server and
-# replicated PostgreSQL: one node with plain apt and back, and then all nodes with the "cluster update" of 0.3.
+# Upgrades three nodes from the packages of release 0.5 through a signed repository, while clients use a web server and
+# replicated PostgreSQL: one node with plain apt and back, and then all nodes with the "cluster update" of 0.5.
 #
 #   test-release-upgrade.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -16,7 +16,7 @@ need_lab
 need_package_tools
 need_repository_tools
 hash nginx pg_ctlcluster curl busybox || skip "needs: apt-get install nginx postgresql curl busybox"
-released=$("$here/../package/build-release-packages.sh" 175650d4)
+released=$("$here/../package/build-release-packages.sh" 3eaf4db6)
 "$here/../package/build-once.sh" "$1"
 version=$(dpkg-deb --field "$1"/packages/cluster-server_*.deb Version)
 open_lab release-upgrade 3 "$1"
@@ -57,7 +57,7 @@ list_processes ()
   done | xargs
 }
 
-step "three nodes install release 0.3 from the repository"
+step "three nodes install release 0.5 from the repository"
 CLUSTER_LAB_SERVICES=postgresql "$lab" up 3 --unified --reboots --setup "$here/../package/prepare-node.sh" \
   --setup "$here/fence-setup.sh" --setup "$here/services-setup.sh"
 as_client ip address add $mirror/24 dev switch0
@@ -73,7 +73,7 @@ for node in n1 n2 n3; do
   apt_on $node install cluster-server
 done
 make_cluster 3
-runs n1 0.3.0 || wrong "n1 does not run release 0.3"
+runs n1 0.5.0 || wrong "n1 does not run release 0.5"
 
 step "clients use a web server and a database"
 on n1 cluster cluster set Detection=relaxed --yes
@@ -115,8 +115,8 @@ on n1 cluster move db "$primary"
 within 60 primary_is n1 "$primary"
 within 120 is_protected "$primary"
 within 120 on n1 cluster node ready "$primary"
-apt_on "$primary" --allow-downgrades install cluster-{server,client}=0.3.0
-within 60 runs "$primary" 0.3.0
+apt_on "$primary" --allow-downgrades install cluster-{server,client}=0.5.0
+within 60 runs "$primary" 0.5.0
 within 60 has_new_primary n1 "$primary"
 primary=$successor
 within 120 streams_to "$primary" 2
@@ -124,7 +124,7 @@ within 120 is_protected "$primary"
 group_is n1 web online "$primary" || on n1 cluster move web "$primary"
 within 120 on n1 cluster node ready "$primary"
 
-step "the update of release 0.3 upgrades every node"
+step "the update of release 0.5 upgrades every node"
 : >"$pages"
 web_starts=$(count_web_starts)
 database_starts=$(count_database_starts)
@@ -153,11 +153,6 @@ verify_rows
 for node in n1 n2 n3; do
   [ -n "$(on $node ss --no-header --listening --unix src /run/cluster-probe.socket)" ] || wrong "$node cannot answer probes"
 done
-# The default of Clients has become narrower, which asks for a decision.
-on n1 cluster resource set db-server Clients=auto
-[[ $(on n1 cluster problems --json) == *old-default* ]] || wrong "the old defaults are not listed"
-on n1 sh -ec 'cluster cluster set OnLeaseLost=terminate OnStopFailure=block --yes
-  cluster resource set db-server SafeWithoutFencing=no --yes'
 within 60 on n1 cluster check
 events=$(on n1 cluster events --json --limit=5000)
 [[ $events == *update-done* && ! $events =~ node-fenced|resource-failed ]] || wrong "a resource has failed, or a node was fenced"
