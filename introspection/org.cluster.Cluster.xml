@@ -287,7 +287,7 @@
         (aa{sv}: `protocol` (s: tcp, udp or unix), `address` (s) and `port` (u))
 
       Lists the running systemd units of a node that Adopt could take over: those that listen on a socket, and those in
-      /etc/systemd. Since 0.5; needs protocol level 6.
+      /etc/systemd. Since 0.5.
     -->
     <method name="ListCandidates">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -336,7 +336,7 @@
       @result: `plan` (a{sv}) as for Adopt, with one step for each guest; `revision` (t)
 
       Like Adopt, for all libvirt guests of all nodes that are not in the cluster yet. Each gets a group with its name,
-      on its node, which is online if the guest runs. Since 0.5; needs protocol level 6.
+      on its node, which is online if the guest runs. Since 0.5.
     -->
     <method name="AdoptGuests">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -374,7 +374,7 @@
       @job: always `/`
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Creates an alert. `object` in the result is its path. Requires protocol level 3.
+      Creates an alert. `object` in the result is its path.
     -->
     <method name="CreateAlert">
       <arg name="name" type="s" direction="in"/>
@@ -670,7 +670,7 @@
       @result: `revision` (t), `plan` (a{sv}) if requested
 
       Marks a problem and its consequences as known. The acknowledgement ends early if the problem is resolved, and
-      does not apply while the problem has a higher severity. Requires protocol level 4.
+      does not apply while the problem has a higher severity.
     -->
     <method name="AcknowledgeProblem">
       <arg name="id" type="s" direction="in"/>
@@ -795,7 +795,7 @@
       @job: always `/`
       @result: `revision` (t), `changed` (b) if it is false, `plan` (a{sv}) if requested
 
-      Sets a node attribute. Repeating the current value writes nothing. Requires protocol level 3.
+      Sets a node attribute. Repeating the current value writes nothing.
     -->
     <method name="SetAttribute">
       <arg name="node" type="s" direction="in"/>
@@ -917,7 +917,7 @@
       @result: `revision` (t), `plan` (a{sv}) if requested
 
       Turns maintenance mode on or off for all groups (see org.cluster.Group). In maintenance mode, lost nodes
-      are not fenced automatically. Requires protocol level 3.
+      are not fenced automatically.
     -->
     <method name="SetMaintenance">
       <arg name="on" type="b" direction="in"/>
@@ -933,7 +933,7 @@
       @result: `revision` (t), `changed` (b) if false, `plan` (a{sv}) if requested
 
       Evens out the load of the nodes with few live migrations. It restarts nothing. Canceling the job ends the
-      moves that have not finished. Needs protocol level 4.
+      moves that have not finished.
     -->
     <method name="Rebalance">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -945,14 +945,13 @@
       Drill:
       @groups: online groups, or clones with primaries
       @options: the common options (see org.cluster.Cluster), and `cold` (b): boot guests on each standby instead of
-        migrating them there. That needs protocol level 5
+        migrating them there
       @job: always `/`
       @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
         nothing starts, and `sequence` has the steps that would run
 
       Starts a drill: moves each group, or its primary, to every node that could take it, checks it there, and
-      brings it back. LastDrill shows the progress. Only one drill or update runs at a time. Needs protocol
-      level 4.
+      brings it back. LastDrill shows the progress. Only one drill or update runs at a time.
     -->
     <method name="Drill">
       <arg name="groups" type="ao" direction="in"/>
@@ -971,7 +970,7 @@
         nothing starts, and `sequence` has the steps that would run
 
       Starts an update: drains one node at a time, runs the command there as root, reboots the node and resumes
-      it. LastUpdate shows the progress. Requires authorization for every call. Needs protocol level 4.
+      it. LastUpdate shows the progress. Requires authorization for every call.
     -->
     <method name="Update">
       <arg name="options" type="a{sv}" direction="in"/>

@@ -93,12 +93,12 @@
     <property name="AntiAffinity" type="as" access="read"/>
 
     <!-- EnforceAntiAffinity: Whether the group never runs on the same node as a group that shares an
-         AntiAffinity word, even if one of them then stays offline. Needs protocol level 3. From level 4, the
+         AntiAffinity word, even if one of them then stays offline. The
          group with the higher Priority displaces the other. -->
     <property name="EnforceAntiAffinity" type="b" access="read"/>
 
     <!-- Demands: The capacity that the group needs on its node, by name. A value is a whole number. `memory` is
-         in MiB, or has the unit M, G or T. Needs protocol level 4. -->
+         in MiB, or has the unit M, G or T. -->
     <property name="Demands" type="a{ss}" access="read"/>
 
     <!-- EffectiveDemands: Demands, and for other names the sum of its resources' ReportedDemands. The values are
@@ -169,8 +169,7 @@
     <property name="FailoverWithoutQuorum" type="b" access="read"/>
 
     <!-- ProbePort: A TCP port on which every node answers HTTP requests, or 0. The status is 200 where the group, an
-         instance of a clone, or the primary of a promotable clone serves under a lease, and 503 elsewhere.
-         Needs protocol level 5. -->
+         instance of a clone, or the primary of a promotable clone serves under a lease, and 503 elsewhere. -->
     <property name="ProbePort" type="u" access="read"/>
 
     <!-- TerminateTimeoutMs: The time allowed for a forced stop of the resources, in milliseconds. After its
@@ -345,8 +344,7 @@
     <!--
       Delete:
       @options: the common options (see org.cluster.Cluster), and `destroy` (b): also delete the resources,
-        which must be offline; `keep-running` (b): also delete the resources, but leave them running (since 0.5,
-        at protocol level 6)
+        which must be offline; `keep-running` (b): also delete the resources, but leave them running (since 0.5)
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
@@ -382,15 +380,15 @@
       @options: the common options (see org.cluster.Cluster), and `same-node` (b): the provider must run on
         the same node; `primary` (b): depend on the primary of a clone; `optional` (b): only order starts and
         stops; `start-only` (b): require the provider only to start; `for-primary` (b): apply the dependency
-        to the primary of this clone instead of its instances; `follow-only` (b, level 4): with `same-node` and
-        `primary`, never move the primary for this group; `prefer-node` (b, level 4): run on the provider's
+        to the primary of this clone instead of its instances; `follow-only` (b): with `same-node` and
+        `primary`, never move the primary for this group; `prefer-node` (b): run on the provider's
         node if possible
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
       Makes the group depend on another group, or changes the kind of an existing dependency. Fails with
       Exists if it has exactly this dependency, with DependencyCycle, and with InvalidState if the dependency
-      would stop the group because the provider is not online. Needs protocol level 3.
+      would stop the group because the provider is not online.
     -->
     <method name="AddDependency">
       <arg name="provider" type="o" direction="in"/>
@@ -447,7 +445,7 @@
 
       Turns maintenance mode on or off. In maintenance mode, the resources are not started, stopped, moved,
       promoted or demoted. Online and Offline only change the desired state, and add `warnings` (as) to their
-      result. When the mode ends, the resources are probed first. Requires protocol level 3.
+      result. When the mode ends, the resources are probed first.
     -->
     <method name="SetMaintenance">
       <arg name="on" type="b" direction="in"/>

@@ -57,7 +57,7 @@
     <property name="Attributes" type="a{ss}" access="read"/>
 
     <!-- Capacity: Limits for the demands of the node's groups, by name. A value is a whole number or
-         `unlimited`. `memory` is in MiB, or has the unit M, G or T. Needs protocol level 4. -->
+         `unlimited`. `memory` is in MiB, or has the unit M, G or T. -->
     <property name="Capacity" type="a{ss}" access="read"/>
 
     <!-- Load: For each capacity, the amount that groups use, its configured or detected size, and whether that
@@ -294,13 +294,13 @@
     <!--
       DrillFence:
       @options: the common options (see org.cluster.Cluster), and `watchdog` (b): let the node's watchdog reset it
-        instead of using its fence devices. That needs protocol level 5
+        instead of using its fence devices
       @job: always `/`
       @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
         nothing starts, and `sequence` has the steps that would run
 
       Starts a fence drill: drains the node, fences it, and verifies that it went down and that no other node
-      did. Cluster.LastDrill shows the progress. Requires authorization for every call. Needs protocol level 4.
+      did. Cluster.LastDrill shows the progress. Requires authorization for every call.
     -->
     <method name="DrillFence">
       <arg name="options" type="a{sv}" direction="in"/>

@@ -43,7 +43,7 @@
 
     <!--
       SetWitness:
-      @kind: `server` (since 0.3, protocol level 4), `disk` or `none`
+      @kind: `server` (since 0.3), `disk` or `none`
       @properties: for a disk, `Path` (s): a disk, a partition of at least 512 KiB, or a file, which every
         node can reach at this path. A missing file is created. A device or file that contains data is refused.
         For a server, `Host` (s): HOST or HOST:PORT, and `Token` (s): the output of `cluster-witness-server enroll`
@@ -77,7 +77,7 @@
       majority.
 
       Fails with WouldLoseQuorum if the nodes that are up would lose quorum. More than one vote fails with
-      Incompatible if the cluster's ProtocolLevel is below 2, and with Unsupported if Corosync has a quorum
+      Unsupported if Corosync has a quorum
       device other than the witness.
     -->
     <method name="SetVotes">

@@ -76,17 +76,17 @@
     <property name="OnStopFailure" type="s" access="read"/>
 
     <!-- ProbePort: A TCP port on which every node answers HTTP requests, or 0. The status is 200 where the resource
-         serves under a lease, and is the primary if it is promotable. Elsewhere it is 503. Needs protocol level 5. -->
+         serves under a lease, and is the primary if it is promotable. Elsewhere it is 503. -->
     <property name="ProbePort" type="u" access="read"/>
 
     <!-- OutsideCheck: The request that other nodes make through the resource's virtual IP addresses, as a URL without
          a host, such as `tcp://:3306`. If it is empty, the request follows from HealthCheck. With `gateway`, the nodes
          only check their gateways. `none` turns all of this off, and on an address also the move away from a failed
-         network interface. Needs protocol level 5. -->
+         network interface. -->
     <property name="OutsideCheck" type="s" access="read"/>
 
     <!-- ConfigurationPaths: The absolute paths of the files and directories that must be the same on all possible
-         owners, or `unit:NAME` for a systemd unit's files. Needs protocol level 5, like the next four properties. -->
+         owners, or `unit:NAME` for a systemd unit's files. -->
     <property name="ConfigurationPaths" type="as" access="read"/>
 
     <!-- ConfigurationTest: A command that exits with 0 if the application accepts its configuration. It runs as root
@@ -108,12 +108,12 @@
     <property name="AllowMigrate" type="s" access="read"/>
 
     <!-- FenceOnFailure: Whether the node is fenced when the resource fails while it is online. RestartAction
-         applies to a failed start, and if the node cannot be fenced. Needs protocol level 4. -->
+         applies to a failed start, and if the node cannot be fenced. -->
     <property name="FenceOnFailure" type="b" access="read"/>
 
     <!-- SafeWithoutFencing: Whether a copy on an isolated node is harmless: `no`, `auto` (as the type declares) or
          `yes` (for a type that declares nothing, unless it is a disk, a mount or a guest). A new resource gets `auto`
-         if its type has a declaration. Needs protocol level 5. Since 0.4. -->
+         if its type has a declaration. Since 0.4. -->
     <property name="SafeWithoutFencing" type="s" access="read"/>
 
     <!-- PendingTimeoutMs: The maximum time between progress reports while the resource starts or stops, in
@@ -126,7 +126,7 @@
 
     <!-- HealthCheck: The request that shows whether the resource serves clients: a URL such as `http://:80/` or
          `tcp://:445`, or a command. An empty host means the virtual IP address that the resource depends on, or
-         else this node. Needs protocol level 5, as do the next four properties. From level 7, a running unit or
+         else this node. From level 7, a running unit or
          container without a check gets one by itself, unless the value is `none`; see ChosenCheck. -->
     <property name="HealthCheck" type="s" access="read"/>
 
@@ -405,7 +405,7 @@
       `create-user` and `add-member` for them. The call fails unless it has copied everything to the nodes that are up.
 
       With the options `checkpoint` (s), `version` (s) and `node` (o), it does the work of ResolveCheckpoint instead,
-      which cannot return a plan. This needs protocol level 6.
+      which cannot return a plan.
     -->
     <method name="Sync">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -561,7 +561,7 @@
       @result: `revision` (t), `changed` (b) if false, `plan` (a{sv}) if requested
 
       For resource modules and agents. Updates these entries of ReportedDemands, which is state and not part
-      of the configuration. Needs protocol level 4.
+      of the configuration.
     -->
     <method name="ReportDemands">
       <arg name="demands" type="a{ss}" direction="in"/>
@@ -580,7 +580,7 @@
 
       Adds a checkpoint. The files are saved in the cluster database when they change on a node that runs the
       resource, and are written on all other possible owners with their owners and permissions. The limit is
-      16 MiB, or 1000 KiB below protocol level 5. Clients cannot read the saved contents. Fails with Exists if the path is already a
+      16 MiB. Clients cannot read the saved contents. Fails with Exists if the path is already a
       checkpoint.
     -->
     <method name="AddCheckpoint">
@@ -599,7 +599,7 @@
 
       Ends the problems `checkpoint-unsaved` and `checkpoint-replaced`. `local` saves the node's changes for
       all nodes, including those in its newest kept copy, if they pass ConfigurationTest. `cluster` gives the
-      node the cluster's version, and keeps a copy of its changes. Needs protocol level 5.
+      node the cluster's version, and keeps a copy of its changes.
     -->
     <method name="ResolveCheckpoint">
       <arg name="path" type="s" direction="in"/>
@@ -708,7 +708,7 @@
         `since` and `until`), `failures` (b), `truncated` (b: ignored, so that @result can be passed back)
       @lines: the log lines, oldest first and without secrets; at most about 512 KiB. A line that was cut ends in `…`
       @result: `node` (o) and `cursor` (s); to follow the log, pass both to the next call. `truncated` (b): a limit has
-        left out earlier lines (at protocol level 5)
+        left out earlier lines
 
       Reads the output of the resource's module, processes and systemd units from the journal of a node.
 
