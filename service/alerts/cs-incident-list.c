@@ -177,7 +177,8 @@ consider_forgetting (Update *self, const Incident *incident)
                                                         cs_alert_get_name (alert), NULL, NULL, message));
 }
 
-/* An incident that release 0.3 or earlier opened is in the ledger, and keeps its identity. Returns whether one was added. */
+/* An incident that release 0.3 or earlier opened is in the ledger, and keeps its identity. Returns whether one was
+ * added. */
 static gboolean
 consider_opening (Update *self, GVariant *problem)
 {

@@ -24,8 +24,7 @@ get_rival (CsReplica *self)
 {
   const CsVoter *own = cs_voters_lookup (self->voters, self->node);
 
-  if (self->view == NULL || own == NULL || self->voters->voters->len != 3
-      || !cs_replica_witness_votes (self))
+  if (self->view == NULL || own == NULL || self->voters->voters->len != 3 || !cs_replica_witness_votes (self))
     return NULL;
   for (guint i = 0; i < self->voters->voters->len; i++)
     {

@@ -16,8 +16,7 @@ static void
 set_update (const char *state, const char *steps)
 {
   g_autofree char *values = g_strdup_printf (
-    "{'LastUpdate': <{'kind': <'update'>, 'state': <'%s'>, 'user': <'anna'>, 'steps': <[%s]>}>}",
-    state, steps);
+    "{'LastUpdate': <{'kind': <'update'>, 'state': <'%s'>, 'user': <'anna'>, 'steps': <[%s]>}>}", state, steps);
 
   window_fixture_set ("/org/cluster/Cluster", "org.cluster.Cluster", values);
 }

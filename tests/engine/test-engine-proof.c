@@ -238,12 +238,17 @@ END_TEST
 int
 main (void)
 {
-  const TTest *const tests[] = { a_move_records_the_end_of_the_run,  only_an_early_failure_ends_the_proof,
-                                 a_restart_does_not_renew_the_proof, a_fenced_node_ran_until_it_was_lost,
-                                 an_exposed_lie_is_no_fencing,       a_confirmation_is_no_fencing,
+  const TTest *const tests[] = { a_move_records_the_end_of_the_run,
+                                 only_an_early_failure_ends_the_proof,
+                                 a_restart_does_not_renew_the_proof,
+                                 a_fenced_node_ran_until_it_was_lost,
+                                 an_exposed_lie_is_no_fencing,
+                                 a_confirmation_is_no_fencing,
                                  the_records_are_deleted_with_the_group,
-                                 fencing_an_idle_node_is_recorded,   the_agent_may_answer_after_the_node_is_down,
-                                 a_failed_record_is_written_again,   each_fencing_has_one_event };
+                                 fencing_an_idle_node_is_recorded,
+                                 the_agent_may_answer_after_the_node_is_down,
+                                 a_failed_record_is_written_again,
+                                 each_fencing_has_one_event };
 
   return team_check_run ("engine-proof", tests, G_N_ELEMENTS (tests));
 }

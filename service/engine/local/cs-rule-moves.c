@@ -121,8 +121,8 @@ follow_request (CsEngine *self, CsResource *resource)
   CsTransaction *change;
 
   cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + REQUEST_POLL_US);
-  if (cs_group_is_held (group) || cs_resource_is_maintained (resource)
-      || cs_ownership_is_moving (group) || cs_migration_is_active (group) || conflict != NULL
+  if (cs_group_is_held (group) || cs_resource_is_maintained (resource) || cs_ownership_is_moving (group)
+      || cs_migration_is_active (group) || conflict != NULL
       || (is_cold ? cs_resource_find_degradation (resource, "outage") == NULL : is_paused)
       || !choose_requested (placement, resource, &place))
     return;

@@ -327,8 +327,7 @@ is_unchecked (CsEngine *engine, CsResource *role, const CsGroup *instance)
   CsResource *resource = cs_resource_get_part (role->definition, instance);
   CsNode *node = cs_model_get_node (engine->model, instance->node);
 
-  return cs_properties_get_boolean (&role->properties, CS_RESOURCE_MAINTENANCE)
-         && !node->is_local
+  return cs_properties_get_boolean (&role->properties, CS_RESOURCE_MAINTENANCE) && !node->is_local
          && cs_probe_applies (engine, resource, node) && cs_probe_get_answer (engine, resource, node) == NULL;
 }
 

@@ -128,8 +128,7 @@ cs_stray_record_look (CsEngine *self)
   CsProbes *probes = self->probes;
   CsNode *here = probes->is_record_due ? cs_presence_get_local_node (self) : NULL;
 
-  if (here == NULL || probes->is_start_due || !cs_lease_is_held (self)
-      || !cs_node_is_admitted (here))
+  if (here == NULL || probes->is_start_due || !cs_lease_is_held (self) || !cs_node_is_admitted (here))
     return;
   if (probes->record_us == 0)
     probes->record_us = self->now.steady_us + DELAY_US;

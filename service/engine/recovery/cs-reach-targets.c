@@ -102,8 +102,7 @@ add_request (CsEngine *self, CsReachAddress *address, CsResource *served)
   request->port_key = g_strconcat (request->key, "p", NULL);
   request->url = g_steal_pointer (&url);
   request->is_guess = is_guess;
-  request->is_separate = *check != '\0'
-                         && (is_guess || (*setting != '\0' && !g_str_equal (setting, check)));
+  request->is_separate = *check != '\0' && (is_guess || (*setting != '\0' && !g_str_equal (setting, check)));
   g_ptr_array_add (address->requests, request);
 }
 

@@ -102,8 +102,7 @@ cs_explain_last_fenced (CsEngine *self, CsNode *node, CsExplanation *explanation
 
   if (time_us != 0)
     cs_explain_say (explanation, _ ("Node “%s” was last fenced %s ago."), name, describe_age (self, time_us).text);
-  else if (node->is_up
-           && cs_protection_has_devices (self->model, node))
+  else if (node->is_up && cs_protection_has_devices (self->model, node))
     cs_explain_say (explanation, _ ("Fencing of node “%s” is untried; “cluster drill --fence %s” tests it."), name,
                     CS_WORD (name));
 }

@@ -456,7 +456,8 @@ cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
   cs_probe_set_result (self, resource, CS_PROBE_MANAGED);
 }
 
-/* Returns whether @resource had been stopped by hand in maintenance mode, which is no failure. After a hold, only the time suggests that, and its restart waits for the probes. */
+/* Returns whether @resource had been stopped by hand in maintenance mode, which is no failure. After a hold, only the
+ * time suggests that, and its restart waits for the probes. */
 gboolean
 cs_probes_note_failure (CsEngine *self, CsResource *resource)
 {
