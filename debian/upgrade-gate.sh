@@ -70,10 +70,10 @@ check_upgrade ()
 {
   installed=$(dpkg-query --show --showformat='${Version}' cluster-server 2>/dev/null) || installed=
   ! dpkg --compare-versions "$installed" ge 0.6~ || return 0
-  case $(systemctl is-active clusterd.service) in
-    inactive|failed) ! has_resources || check_running_node ;;
-    *) [ ! -e /var/lib/cluster/node.conf ] && ! has_resources || check_running_node ;;
-  esac
+  state=$(systemctl is-active clusterd.service) || true
+  if has_resources || { [ -e /var/lib/cluster/node.conf ] && [ "$state" != inactive ] && [ "$state" != failed ]; }; then
+    check_running_node
+  fi
 }
 
 if [ "$1" != abort-upgrade ] && [ -z "${DPKG_ROOT:-}" ] && [ -d /run/systemd/system ]; then

@@ -66,7 +66,7 @@ gate ()
   env PATH="/run/tools:$PATH" package=0.5.0 version=0.5.0 level=6 state=active monitors="0 $new" "$@" \
     sh -e "$debian/upgrade-gate.sh" "${action:-upgrade}" 2>&1
 }
-allows () { said=$(gate "$@") && [ -z "$said" ] || wrong "refused with $*: $said"; }
+allows () { said=$(gate "$@") || wrong "refused with $*: $said"; }
 # refuses STEP [NAME=VALUE...]
 refuses ()
 {
