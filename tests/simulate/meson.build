@@ -57,6 +57,7 @@ simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate
   dependencies: simulate_dep)
 test('simulate-cluster', simulate_cluster, args: '--count=30', suite: 'simulation', timeout: 400)
 test('simulate-cluster-engines', simulate_cluster, args: ['--engines', '--count=100'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-raise', simulate_cluster, args: ['--raise', '--count=30'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-fast', simulate_cluster, args: ['--fast', '--count=30'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-operator', simulate_cluster, args: ['--operator', '--count=30'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-guests', simulate_cluster, args: '--guests', suite: 'simulation', timeout: 400)

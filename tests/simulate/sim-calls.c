@@ -131,6 +131,17 @@ make_urgent (Sim     *self,
   sim_queue_push (&self->queue, self->now + 100 * SIM_MS, SIM_CALL, 0, SIM_CALL_URGENT);
 }
 
+static void
+make_raise (Sim     *self,
+            SimNode *node)
+{
+  if (node->disk->level == CS_MESSAGE_LEVEL)
+    return;
+  if (node->replica != NULL && node->paused_until <= self->now)
+    sim_service_raise (node->machine);
+  sim_queue_push (&self->queue, self->now + SIM_S, SIM_CALL, 0, SIM_CALL_RAISE);
+}
+
 /* Somebody wants something: anything, or what @tag says. */
 void
 sim_call_make (Sim     *self,
@@ -143,6 +154,8 @@ sim_call_make (Sim     *self,
     make_first (self, node);
   else if (tag == SIM_CALL_URGENT)
     make_urgent (self, node);
+  else if (tag == SIM_CALL_RAISE)
+    make_raise (self, &self->nodes[node]);
   if (tag != SIM_CALL_ANY || (self->is_healed && self->now > self->healed_at + LAST_US))
     return;
   sim_queue_push (&self->queue, self->now + sim_random_spread (&self->random, self->story->call_us / 8, self->story->call_us * 2), SIM_CALL, 0, 0);

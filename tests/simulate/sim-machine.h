@@ -75,6 +75,7 @@ void           sim_machine_turn      (SimMachine *self);
 extern const CsLoopHost sim_service_host;
 
 CsTree        *sim_service_open      (SimMachine *self);
+void           sim_service_raise     (SimMachine *self);
 void           sim_service_start     (SimMachine *self);
 void           sim_service_end       (SimMachine *self);
 void           sim_service_answered  (SimMachine *self, const CsReplicaAnswer *answer);

@@ -400,6 +400,8 @@ sim_rules_end (Sim *self)
 {
   if (self->progress_at == 0)
     sim_violate (self, "nothing is done any more");
+  if (self->nodes[1].replica != NULL && self->nodes[1].replica->level != CS_MESSAGE_LEVEL)
+    sim_violate (self, "the protocol level was not raised");
   for (guint32 i = 1; i <= self->n_nodes && self->violation == NULL; i++)
     check_node (&self->nodes[i], &self->nodes[1]);
   sim_calls_check (self);

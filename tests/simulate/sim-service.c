@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-database-private.h"
+#include "cs-level.h"
 #include "sim-guests.h"
 #include "sim-handover.h"
 #include "sim-servers.h"
@@ -17,6 +18,7 @@ sim_service_open (SimMachine *self)
 {
   self->service.tickets = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->host->model = cs_model_new (self->host->id);
+  cs_level_set (self->host->model, self->node->disk->level);
   return cs_model_get_tree (self->host->model);
 }
 
@@ -177,6 +179,21 @@ commit_cb (CsAction *action,
   cs_replica_request (self->node->replica, &now, &request, &self->service.database->answers);
 }
 
+/* Nobody waits for the answer. */
+void
+sim_service_raise (SimMachine *self)
+{
+  g_autoptr(GBytes) payload = cs_entry_payload_new (g_variant_new_uint32 (CS_MESSAGE_LEVEL));
+  CsReplicaRequest request = { SIM_ENGINE_TOKENS + self->commits++, CS_ENTRY_LEVEL, NULL, payload, TRUE };
+  GQueue answers = G_QUEUE_INIT;
+  CsReplicaTime now;
+
+  sim_node_read_clock (self->node, &now);
+  cs_replica_request (self->node->replica, &now, &request, &answers);
+  sim_node_answers (self->node, &answers);
+  sim_node_settle (self->node);
+}
+
 static void
 go_on_alone_cb (CsAction *action,
                 gpointer  user_data)
@@ -271,11 +288,15 @@ sim_service_applied (SimMachine     *self,
                      const CsEffect *effect)
 {
   CsLoop loop = team_get_loop (self->host);
+  gboolean is_raised = !cs_level_is_reached (self->host->model, effect->level);
 
   if (self->node->sim->trace != NULL)
     note_changes (self->node, effect->applied);
-  self->service.database->has_new_voters |= effect->voters != NULL;
+  self->service.database->has_new_voters |= effect->voters != NULL || is_raised;
+  cs_level_set (self->host->model, self->node->replica->level);
   cs_loop_apply (&loop, effect->applied, sim_machine_enter (self));
+  if (is_raised)
+    cs_engine_look (self->host->engine, sim_machine_enter (self));
   g_signal_emit_by_name (self->service.database, "applied", effect->applied);
 }
 
@@ -284,6 +305,7 @@ void
 sim_service_replaced (SimMachine *self)
 {
   self->service.database->has_new_voters = TRUE;
+  cs_level_set (self->host->model, self->node->disk->level);
   cs_engine_reload (self->host->engine, self->node->disk->applied, sim_machine_enter (self));
 }
 

@@ -143,6 +143,7 @@ enum
   SIM_MUTANT_MASK = 0xff,
   SIM_ISOLATION = 1 << 10,      /* OnLeaseLost=auto, one harmless group, and a switch that reboots */
   SIM_SUSPENSION = 1 << 9,      /* the witness of two nodes with fence devices goes away, see sim-suspension.c */
+  SIM_RAISE = 1 << 11,          /* the cluster starts at the oldest protocol level, and is raised among the faults */
   SIM_HEALTH = 1 << 12,         /* the groups are servers with health checks, see sim-servers.c */
   SIM_HANDOVER = 1 << 13,       /* two nodes with a witness are shut down and started, see sim-handover.c */
   SIM_ONLY_LINKS = 1 << 14,     /* only stories with dependencies between plain groups */

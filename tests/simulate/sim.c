@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-level.h"
 #include "sim-guests.h"
 #include "sim-handover.h"
 #include "sim-machine.h"
@@ -126,9 +127,7 @@ set_up (Sim *self)
       node->number = i;
       node->disk = fake_disk_new ();
       node->disk->node = i;
-      if (story->has_weights || (story->way & SIM_HEALTH) != 0 || sim_guests_are_used (story) || sim_handover_is_used (story)
-          || sim_suspension_is_used (story) || (story->has_witness && story->seed % 8 != 0))
-        node->disk->level = CS_MESSAGE_LEVEL;
+      node->disk->level = (story->way & SIM_RAISE) != 0 ? CS_LEVEL_OLDEST : CS_MESSAGE_LEVEL;
       g_free (node->disk->database);
       node->disk->database = g_strdup_printf ("db%u-0", i);
       if (i <= story->n_voters)
@@ -147,6 +146,8 @@ set_up (Sim *self)
   if (story->has_votes || story->has_witness || (story->way & SIM_ENGINES) != 0)
     sim_queue_push (&self->queue, 500 * SIM_MS, SIM_CALL, 0, SIM_CALL_FIRST);
   sim_queue_push (&self->queue, SIM_S, SIM_CALL, 0, SIM_CALL_ANY);
+  if ((story->way & SIM_RAISE) != 0)
+    sim_queue_push (&self->queue, sim_random_draw (&self->random, story->calm_at), SIM_CALL, 0, SIM_CALL_RAISE);
   for (guint i = 0; i < story->n_faults; i++)
     sim_queue_push (&self->queue, story->faults[i].at, SIM_FAULT, 0, i);
   sim_queue_push (&self->queue, story->calm_at, SIM_HEAL, 0, 0);

@@ -27,6 +27,7 @@ enum
   SIM_CALL_ANY,
   SIM_CALL_FIRST,  /* repeated until it is done */
   SIM_CALL_URGENT, /* repeated until something is done */
+  SIM_CALL_RAISE,  /* repeated until a node has the newest protocol level */
 };
 
 typedef struct _Sim Sim;

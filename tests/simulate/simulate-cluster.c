@@ -184,7 +184,7 @@ main (int    argc,
   gboolean is_slow = g_getenv ("CLUSTER_TEST_SANITIZED") != NULL;
   g_autoptr(GError) error = NULL;
   gint64 seed = 1000, count = -1, seconds = -1;
-  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE, hands_over = FALSE, has_checks = FALSE;
+  gboolean told = FALSE, raises = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE, hands_over = FALSE, has_checks = FALSE;
   gboolean isolates = FALSE, suspends = FALSE;
   guint way;
   const GOptionEntry entries[] = {
@@ -201,6 +201,7 @@ main (int    argc,
     { "unfenced", 0, 0, G_OPTION_ARG_NONE, &is_unfenced, "Whole services without fencing, and groups that are safe without it", NULL },
     { "suspension", 0, 0, G_OPTION_ARG_NONE, &suspends, "Two whole services with fence devices, and a witness that goes away", NULL },
     { "handover", 0, 0, G_OPTION_ARG_NONE, &hands_over, "Two whole services with a witness that shut down one after the other", NULL },
+    { "raise", 0, 0, G_OPTION_ARG_NONE, &raises, "Whole services that begin at the oldest protocol level; also with another mode", NULL },
     { "health", 0, 0, G_OPTION_ARG_NONE, &has_checks, "Whole services, and servers that hang, are busy or answer with errors", NULL },
     { NULL },
   };
@@ -222,6 +223,7 @@ main (int    argc,
   if (has_checks)
     way = SIM_ENGINES | SIM_HEALTH;
   way |= isolates ? SIM_ENGINES | SIM_ISOLATION : 0;
+  way |= raises ? SIM_ENGINES | SIM_RAISE : 0;
   if (count < 0)
     count = seconds >= 0 ? 0 : (has_engines ? ENOUGH : has_guests ? 30 : 100) / (is_slow ? 20 : 1);
   if (seconds < 0)
