@@ -55,8 +55,8 @@ START_TEST (a_queued_incident_is_resolved_after_the_format_has_changed)
   channel = cs_alert_channel_new (&host, cs_model_get_alert (model, "a1"));
 
   offer (channel, 1, "problem-raised", "node-down:n2");
-  cs_tree_set (tree, "/alerts/a1/Format", g_variant_new_string ("pagerduty"), 2);
-  cs_model_load (model, 2);
+  cs_tree_set (tree, "/alerts/a1/Format", g_variant_new_string ("pagerduty"), 1);
+  cs_model_load (model, 1);
   offer (channel, 2, "problem-raised", "node-down:n3");
   offer (channel, 3, "problem-resolved", "node-down:n3");
   offer (channel, 4, "problem-resolved", "node-down:n2");
