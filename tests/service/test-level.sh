@@ -11,7 +11,7 @@ names=(--cluster-name=lab --node-name=n1)
 
 start_bus
 mkdir "${place:?}/new" "$place/old"
-install -m 644 -t "$place/types" "${build:?}"/plugins/generic-application/*.{so,type}
+find "${build:?}/plugins" \( -name libgeneric-application.so -o -name generic-application.type \) -exec install -m 644 {} "$place/types" \;
 start_service "$place/new" "${names[@]}"
 cluster group create web
 cluster resource create app --group=web --type=generic-application CommandLine=/bin/true HealthCheck=none
