@@ -22,9 +22,11 @@
 
 struct _ClusterProcessOutput
 {
-  ClusterResource *resource; /* (unowned): until cluster_process_output_forget() */
+  ClusterResource *resource; /* (unowned) (nullable): until cluster_process_output_forget() */
   int fd;                    /* -1: its end was reached */
   GString *text;             /* (nullable): what is captured, or the line that is not complete yet */
+  gsize whole_max;           /* see cluster_process_output_keep_whole(); 0: only the end is kept */
+  gboolean has_overflowed;
 };
 
 /* Outputs that go to the log are read by one thread of the process, for as long as anybody holds their other end: a daemon may print long after the
@@ -89,7 +91,7 @@ log_line (ClusterProcessOutput *output,
 {
   g_autofree char *valid = g_utf8_make_valid (line, length);
 
-  if (*valid != '\0')
+  if (*valid != '\0' && output->resource != NULL)
     cluster_resource_log (output->resource, G_LOG_LEVEL_MESSAGE, "%s", valid);
 }
 
@@ -246,6 +248,29 @@ cluster_process_output_get_fd (ClusterProcessOutput *output)
   return output->fd;
 }
 
+/* Keeps all that is captured, and not only its end. After more than @max_bytes, the pipe is closed. */
+void
+cluster_process_output_keep_whole (ClusterProcessOutput *output,
+                                   gsize                 max_bytes)
+{
+  output->whole_max = max_bytes;
+}
+
+gboolean
+cluster_process_output_has_overflowed (ClusterProcessOutput *output)
+{
+  return output->has_overflowed;
+}
+
+/* Returns: (transfer full): what is captured, unchanged and followed by a zero */
+char *
+cluster_process_output_steal_bytes (ClusterProcessOutput *output,
+                                    gsize                *size)
+{
+  *size = output->text != NULL ? output->text->len : 0;
+  return output->text != NULL ? g_string_free (g_steal_pointer (&output->text), FALSE) : g_strdup ("");
+}
+
 /**
  * cluster_process_output_read_captured: (skip)
  * @output: an output that is captured
@@ -257,8 +282,14 @@ cluster_process_output_read_captured (ClusterProcessOutput *output)
 {
   /* At most what a pipe holds: a program that never stops printing does not keep the caller here. */
   for (guint i = 0; i < 2 * CAPTURE_MAX / 4096 && output->fd >= 0 && read_some (output) > 0; i++)
-    if (output->text->len > 2 * CAPTURE_MAX)
+    if (output->whole_max == 0 && output->text->len > 2 * CAPTURE_MAX)
       keep_end (output);
+    else if (output->whole_max != 0 && output->text->len > output->whole_max)
+      {
+        output->has_overflowed = TRUE;
+        g_string_truncate (output->text, 0);
+        close_fd (output);
+      }
 }
 
 /**
@@ -272,7 +303,7 @@ cluster_process_output_dup_text (ClusterProcessOutput *output)
 {
   if (output->text == NULL)
     return g_strdup ("");
-  if (output->text->len > CAPTURE_MAX)
+  if (output->whole_max == 0 && output->text->len > CAPTURE_MAX)
     keep_end (output);
   return g_utf8_make_valid (output->text->str, output->text->len);
 }

@@ -16,6 +16,11 @@ ClusterProcessOutput *cluster_process_output_new           (ClusterResource     
                                                             int                  *write_fd,
                                                             GError              **error);
 int                   cluster_process_output_get_fd        (ClusterProcessOutput *output);
+void                  cluster_process_output_keep_whole    (ClusterProcessOutput *output,
+                                                            gsize                 max_bytes);
+gboolean              cluster_process_output_has_overflowed (ClusterProcessOutput *output);
+char                 *cluster_process_output_steal_bytes   (ClusterProcessOutput *output,
+                                                            gsize                *size);
 void                  cluster_process_output_read_captured (ClusterProcessOutput *output);
 char                 *cluster_process_output_dup_text      (ClusterProcessOutput *output);
 void                  cluster_process_output_send_to_log   (ClusterProcessOutput *output);

@@ -282,16 +282,15 @@ cluster_process_prepare_path (const char  *program,
         return g_steal_pointer (&candidate);
     }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("program '%.256s' was not found in %s on this node; install it or use its absolute path"), program, path);
+               _("program '%.256s' was not found in %s on this node; install it or use its absolute path"), program, path != NULL ? path : DEFAULT_PATH);
   return NULL;
 }
 
 static gboolean
 write_all (int         fd,
-           const char *text)
+           const char *text,
+           gsize       left)
 {
-  gsize left = strlen (text);
-
   while (left > 0)
     {
       gssize size = write (fd, text, left);
@@ -339,6 +338,7 @@ cluster_process_prepare_null (GError **error)
 /**
  * cluster_process_prepare_input: (skip)
  * @input: (nullable): text
+ * @size: its bytes, or 0 if it is a string
  * @own: (out): where the descriptor is kept when the caller has to close it
  * @error: %CLUSTER_ERROR_FAILED
  *
@@ -346,13 +346,14 @@ cluster_process_prepare_null (GError **error)
  */
 int
 cluster_process_prepare_input (const char  *input,
+                               gsize        size,
                                int         *own,
                                GError     **error)
 {
   if (input == NULL)
     return cluster_process_prepare_null (error);
   *own = memfd_create ("input", MFD_CLOEXEC);
-  if (*own >= 0 && write_all (*own, input))
+  if (*own >= 0 && write_all (*own, input, size != 0 ? size : strlen (input)))
     return *own;
   set_stream_error (error);
   return -1;

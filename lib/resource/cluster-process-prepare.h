@@ -51,6 +51,7 @@ char               *cluster_process_prepare_path        (const char             
                                                          GError                     **error);
 int                 cluster_process_prepare_null        (GError                     **error);
 int                 cluster_process_prepare_input       (const char                  *input,
+                                                         gsize                        size,
                                                          int                         *own,
                                                          GError                     **error);
 

@@ -68,10 +68,13 @@ prepare_tree (ClusterResource     *resource,
               LaunchFds           *fds,
               GError             **error)
 {
-  ClusterProcessCgroupKind kind = cluster_process_cgroup_get_kind ();
+  ClusterProcessCgroupKind kind;
 
   plan->cgroup_fd = -1;
   plan->cgroup_tasks_fd = -1;
+  if (resource == NULL)
+    return TRUE;
+  kind = cluster_process_cgroup_get_kind ();
   if (kind == CLUSTER_PROCESS_CGROUP_NONE)
     return cluster_process_session_prepare (resource->run_directory, resource->id, error);
   fds->cgroup = cluster_process_cgroup_open (resource->id, error);
@@ -136,7 +139,7 @@ static gboolean
 record (ClusterProcess  *process,
         GError         **error)
 {
-  if (cluster_process_cgroup_get_kind () != CLUSTER_PROCESS_CGROUP_NONE)
+  if (process->resource == NULL || cluster_process_cgroup_get_kind () != CLUSTER_PROCESS_CGROUP_NONE)
     return TRUE;
   if (cluster_process_session_record (process->resource->run_directory, process->resource->id, process->child.pid, error))
     return TRUE;
@@ -164,20 +167,37 @@ cluster_process_spawn (ClusterResource              *resource,
                        const ClusterProcessOptions  *options,
                        GError                      **error)
 {
+  return cluster_process_start (resource, options, NULL, 0, error);
+}
+
+/* The same with an optional @identity instead of the user's name, and the size of an input that is not a string. Without @resource the program is in no
+ * process tree, and its environment is that of @options, or else that of this process. */
+ClusterProcess *
+cluster_process_start (ClusterResource              *resource,
+                       const ClusterProcessOptions  *options,
+                       const ClusterProcessUser     *identity,
+                       gsize                         input_size,
+                       GError                      **error)
+{
   g_autoptr(ClusterProcess) process = cluster_process_new (resource);
-  g_autoptr(ClusterProcessUser) user = cluster_process_prepare_user (options->user, error);
+  g_autoptr(ClusterProcessUser) named = identity == NULL ? cluster_process_prepare_user (options->user, error) : NULL;
+  const ClusterProcessUser *user = identity != NULL ? identity : named;
+  g_auto(GStrv) inherited = resource == NULL && options->environment == NULL ? g_get_environ () : NULL;
   g_auto(ClusterProcessEnvironment) environment = { 0 };
   g_autofree char *path = NULL;
   g_auto(LaunchFds) fds = { -1, -1, -1, -1 };
   ClusterProcessPlan plan = { .argv = (char *const *) options->argv, .streams = { -1, -1, -1 } };
 
-  if (user == NULL || !cluster_process_prepare_environment (&environment, resource, user, options, error))
+  if (user == NULL || (resource != NULL && !cluster_process_prepare_environment (&environment, resource, user, options, error)))
     return NULL;
-  plan.environment = (char *const *) environment.entries->pdata;
-  path = cluster_process_prepare_path (options->argv[0], (char **) environment.entries->pdata, error);
+  if (resource != NULL)
+    plan.environment = (char *const *) environment.entries->pdata;
+  else
+    plan.environment = inherited != NULL ? inherited : (char *const *) options->environment;
+  path = cluster_process_prepare_path (options->argv[0], (char **) plan.environment, error);
   if (path == NULL || !prepare_outputs (process, options, &fds, &plan, error))
     return NULL;
-  plan.streams[0] = cluster_process_prepare_input (options->input, &fds.input, error);
+  plan.streams[0] = cluster_process_prepare_input (options->input, input_size, &fds.input, error);
   if (plan.streams[0] < 0)
     return NULL;
 

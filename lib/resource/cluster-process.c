@@ -220,7 +220,8 @@ wait_for_end (ClusterProcess *process,
       if (left_ms == 0)
         break;
       wait_for_event (process, has_cancel_fd ? cancel.fd : -1, left_ms < 0 ? REAP_INTERVAL_MS : MIN (left_ms, REAP_INTERVAL_MS));
-      cluster_process_reap_orphans ();
+      if (process->resource != NULL)
+        cluster_process_reap_orphans ();
     }
   if (has_cancel_fd)
     g_cancellable_release_fd (cancellable);
@@ -330,7 +331,7 @@ cluster_process_free (ClusterProcess *process)
 {
   gboolean was_started = process->child.pid > 0 && !process->is_adopted;
 
-  if (was_started && !cluster_process_is_running (process)
+  if (was_started && !cluster_process_is_running (process) && process->resource != NULL
       && cluster_process_cgroup_get_kind () == CLUSTER_PROCESS_CGROUP_NONE && kill (-process->child.pid, 0) != 0 && errno == ESRCH)
     cluster_process_session_forget (process->resource->run_directory, process->resource->id, process->child.pid);
   if (was_started)

@@ -108,11 +108,11 @@ cluster_resource_was_maintained_since (ClusterResource *resource, gint64 time_us
   return time_us / G_USEC_PER_SEC < g_atomic_int_get (&resource->maintained_until_s);
 }
 
-/* Returns: (transfer full): @text without secrets */
+/* Returns: (transfer full): @text without the secrets of @resource, which may be NULL */
 static inline char *
 cluster_resource_scrub (ClusterResource *resource, const char *text)
 {
-  return resource->host->scrub != NULL ? resource->host->scrub (resource, text) : g_strdup (text);
+  return resource != NULL && resource->host->scrub != NULL ? resource->host->scrub (resource, text) : g_strdup (text);
 }
 
 G_END_DECLS

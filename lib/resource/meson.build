@@ -10,7 +10,7 @@ cluster_proc_dep = declare_dependency(
 )
 
 cluster_resource_lib = shared_library('cluster-resource',
-  files('cluster-resource-attributes.c', 'cluster-resource-clone.c', 'cluster-resource-files.c', 'cluster-resource-health.c', 'cluster-resource-private.c', 'cluster-resource-state.c', 'cluster-resource.c', 'cluster-review.c', cluster_process_sources),
+  files('cluster-resource-attributes.c', 'cluster-resource-clone.c', 'cluster-resource-files.c', 'cluster-resource-health.c', 'cluster-resource-private.c', 'cluster-resource-state.c', 'cluster-resource.c', 'cluster-review.c', 'cluster-run.c', cluster_process_sources),
   version: '1.0.0',
   soversion: '1',
   link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'libcluster-resource.map',
@@ -24,6 +24,13 @@ cluster_resource_dep = declare_dependency(
   link_with: cluster_resource_lib,
   include_directories: include_directories('.'),
   dependencies: [gio_dep, gmodule_dep, cluster_error_dep, cluster_proc_dep],
+)
+
+# cluster_run() for programs that are installed without that library.
+cluster_run_dep = declare_dependency(
+  link_with: static_library('cluster-run', objects: cluster_resource_lib.extract_all_objects(recursive: false)),
+  include_directories: include_directories('.'),
+  dependencies: [gio_unix_dep, cluster_proc_dep, cluster_text_dep, systemd_dep],
 )
 
 cluster_udp_dep = declare_dependency(
