@@ -6,8 +6,10 @@
 
 #include "cli-json.h"
 #include "cli-pacemaker.h"
+#include "cluster-run.h"
 #include "pcmk-convert.h"
 
+#define CONVERT_LIMIT_MS (60 * 60 * 1000)
 #define CIB_MAX_MIB 64
 
 /* The converter decodes the text, because an XML file can declare its own encoding. */
@@ -41,24 +43,26 @@ static GVariant *
 run_converter (const char *name, GBytes *cib, gboolean is_native, GError **error)
 {
   const char *named = g_getenv ("CLUSTER_PACEMAKER_PROGRAM");
-  g_autoptr (GSubprocess) converter = g_subprocess_new (
-    G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error,
-    named != NULL ? named : CLUSTER_LIBEXEC_DIR "/cluster-from-pacemaker", is_native ? "--native" : NULL, NULL);
-  g_autoptr (GBytes) output = NULL, complaint = NULL;
-  g_autofree char *reason = NULL;
+  g_autofree char *program =
+    g_canonicalize_filename (named != NULL ? named : CLUSTER_LIBEXEC_DIR "/cluster-from-pacemaker", NULL);
+  const ClusterRun run = { .argv = CLUSTER_ARGV (program, is_native ? "--native" : NULL),
+                           .input = g_bytes_get_size (cib) > 0 ? g_bytes_get_data (cib, NULL) : NULL,
+                           .input_size = g_bytes_get_size (cib),
+                           .output = CLUSTER_RUN_OUTPUT_BYTES };
+  g_auto (ClusterRunResult) result = { 0 };
+  g_autoptr (GError) problem = NULL;
 
-  if (converter == NULL || !g_subprocess_communicate (converter, cib, NULL, &output, &complaint, error))
-    return NULL;
-  if (g_subprocess_get_successful (converter))
-    return g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (PCMK_RESULT_TYPE), output, FALSE));
-  if (!g_subprocess_get_if_exited (converter) || g_bytes_get_size (complaint) == 0)
+  if (cluster_run (&run, CONVERT_LIMIT_MS, &result, &problem))
     {
-      g_spawn_check_wait_status (g_subprocess_get_status (converter), error);
-      return NULL;
+      g_autoptr (GBytes) output = g_bytes_new_take (g_steal_pointer (&result.output), result.output_size);
+
+      return g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (PCMK_RESULT_TYPE), output, FALSE));
     }
-  reason = g_utf8_make_valid (g_bytes_get_data (complaint, NULL), g_bytes_get_size (complaint));
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-               _ ("“%1$s” is not a readable CIB: %2$s. Save one with: cibadmin --query"), name, reason);
+  if (result.exit_code > 0 && *result.errors != '\0')
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+                 _ ("“%1$s” is not a readable CIB: %2$s. Save one with: cibadmin --query"), name, result.errors);
+  else
+    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, problem->message);
   return NULL;
 }
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-pacemaker_deps = [gio_dep, dependency('libxml-2.0'), cluster_text_dep]
+pacemaker_deps = [gio_dep, dependency('libxml-2.0'), cluster_run_dep, cluster_text_dep]
 pacemaker_dep = declare_dependency(
   link_with: static_library('cluster-pacemaker',
     'pcmk-alerts.c',

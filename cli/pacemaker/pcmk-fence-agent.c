@@ -2,24 +2,28 @@
 #include "config.h"
 
 #include <libxml/parser.h>
-#include <string.h>
 
+#include "cluster-run.h"
 #include "pcmk-fence-agent.h"
+
+#define METADATA_LIMIT_MS 20000
 
 /* Returns: the names of the parameters, separated by blanks; empty if the agent cannot be asked on this machine */
 static char *
 read_parameters (const char *agent)
 {
-  g_autofree char *path = g_strconcat ("/usr/sbin/", agent, NULL), *output = NULL;
-  const char *argv[] = { "timeout", "20", path, "-o", "metadata", NULL };
+  g_autofree char *path = g_strconcat ("/usr/sbin/", agent, NULL);
+  const ClusterRun run = { .argv = CLUSTER_ARGV (path, "-o", "metadata"),
+                           .output = CLUSTER_RUN_OUTPUT_BYTES,
+                           .accepts_any_status = TRUE };
+  g_auto (ClusterRunResult) result = { 0 };
   GString *names = g_string_new (NULL);
   xmlDoc *metadata = NULL;
 
   if (g_regex_match_simple ("^fence_\\w+\\z", agent, G_REGEX_RAW, 0) && g_file_test (path, G_FILE_TEST_IS_EXECUTABLE)
-      && g_spawn_sync (NULL, (char **) argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL,
-                       &output, NULL, NULL, NULL))
-    metadata =
-      xmlReadMemory (output, strlen (output), NULL, NULL, XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+      && cluster_run (&run, METADATA_LIMIT_MS, &result, NULL))
+    metadata = xmlReadMemory (result.output, (int) result.output_size, NULL, NULL,
+                              XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
   PCMK_FOREACH (parameter, pcmk_xml_first (xmlDocGetRootElement (metadata), "parameters"), "parameter")
   {
     if (pcmk_xml_get (parameter, "name") != NULL)

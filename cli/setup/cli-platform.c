@@ -4,18 +4,18 @@
 #include <glib/gi18n-lib.h>
 
 #include "cli-platform.h"
+#include "cluster-run.h"
+
+#define DETECT_LIMIT_MS 60000
 
 /* Returns the name of this machine's hypervisor, or NULL on a physical machine. */
 static char *
 detect_hypervisor (void)
 {
-  const char *arguments[] = { "systemd-detect-virt", "--vm", NULL };
-  g_autofree char *name = NULL;
-  int status = -1;
+  const ClusterRun run = { .argv = CLUSTER_ARGV ("systemd-detect-virt", "--vm") };
+  char *name = cluster_run_for_output (&run, DETECT_LIMIT_MS, NULL);
 
-  g_spawn_sync (NULL, (char **) arguments, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &name,
-                NULL, &status, NULL);
-  return status == 0 ? g_strdup (g_strstrip (name)) : NULL;
+  return name != NULL ? g_strstrip (name) : NULL;
 }
 
 /* On a virtual machine, says what that means for a new cluster. It says nothing about a cluster on another machine. */

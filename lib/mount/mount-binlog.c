@@ -14,9 +14,8 @@
 #include "cluster-added.h"
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
+#include "cluster-run.h"
 #include "mount-binlog.h"
-#include "mount-query.h"
-#include "mount-tool.h"
 #include "mount-users.h"
 
 /*
@@ -25,7 +24,6 @@
  * these places, so root uses descriptors, and that user makes the copy.
  */
 
-#define TICK_MS 1000
 #define OPEN_DIRECTORY (O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
 
 typedef struct
@@ -107,6 +105,15 @@ postpone (const Log *self, gboolean is_outdated, GError **error)
   return FALSE;
 }
 
+static void
+report_copy_cb (int pid, guint waited_ms, gpointer data)
+{
+  const Log *self = data;
+
+  cluster_resource_report (self->resource, G_MAXINT + (guint) (g_get_monotonic_time () / G_USEC_PER_SEC),
+                           _ ("copying '%s'"), self->directory);
+}
+
 static gboolean
 copy_files (const Log *self, const struct stat *owner, const char *name, GError **error)
 {
@@ -114,19 +121,17 @@ copy_files (const Log *self, const struct stat *owner, const char *name, GError 
   g_autofree char *group = g_strdup_printf ("--regid=%u", owner->st_gid);
   g_autofree char *source = g_build_filename (self->directory, ".", NULL);
   g_autofree char *target = g_build_filename (self->parent, name, NULL);
-  GCancellable *cancellable = cluster_resource_get_cancellable (self->resource);
-  g_autoptr (ClusterProcess) process = mount_tool_start (
-    self->resource, MOUNT_ARGV ("setpriv", user, group, "--clear-groups", "cp", "--archive", "--", source, target),
-    error);
-  g_auto (MountToolResult) result = { 0 };
+  const ClusterRun run = {
+    .argv = CLUSTER_ARGV ("setpriv", user, group, "--clear-groups", "cp", "--archive", "--", source, target),
+    .name = "cp",
+    .resource = self->resource,
+    .quote = CLUSTER_RUN_QUOTE_FIRST_LINE,
+    .cancellable = cluster_resource_get_cancellable (self->resource),
+    .tick = report_copy_cb,
+    .tick_data = (gpointer) self,
+  };
 
-  if (process == NULL)
-    return FALSE;
-  while (!cluster_process_wait (process, TICK_MS, cancellable, NULL) && !g_cancellable_is_cancelled (cancellable))
-    cluster_resource_report (self->resource, G_MAXINT + (guint) (g_get_monotonic_time () / G_USEC_PER_SEC),
-                             _ ("copying '%s'"), self->directory);
-  return mount_tool_finish (process, G_MAXUINT, cancellable, &result, error)
-         && mount_query_check_status ("cp", result.status, result.reason, error);
+  return cluster_run (&run, CLUSTER_RUN_UNTIL_CANCELLED, NULL, error);
 }
 
 /* An incomplete copy would only take the database's space. */

@@ -7,9 +7,9 @@
 #include "cluster-added.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
+#include "cluster-run.h"
 #include "mount-binlog.h"
 #include "mount-durability.h"
-#include "mount-query.h"
 
 /*
  * The mount option `sync` also applies to open files, so it needs no restart and no change of a server's settings.
@@ -82,8 +82,9 @@ write_note (ClusterResource *resource, const char *root, const char *kind, const
 static gboolean
 remount (const char *root, const char *options, GError **error)
 {
-  return mount_query_run (MOUNT_ARGV ("mount", "--options-source=mtab", "-o", options, "--target", root),
-                          REMOUNT_TIMEOUT_MS, NULL, error);
+  return cluster_run (
+    &(ClusterRun){ .argv = CLUSTER_ARGV ("mount", "--options-source=mtab", "-o", options, "--target", root) },
+    REMOUNT_TIMEOUT_MS, NULL, error);
 }
 
 static void

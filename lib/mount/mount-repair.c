@@ -10,14 +10,20 @@
 #include <sys/wait.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "mount-repair.h"
-#include "mount-tool.h"
 
 /* fsck(8): the bits of its exit code that mean that the file system can be used */
 #define FSCK_CORRECTED 1
 #define FSCK_REBOOT 2
 
-#define LOOK_MS 1000
+typedef struct
+{
+  ClusterResource *resource;
+  const char *source;
+  guint64 sectors;
+  guint checkpoint;
+} Progress;
 
 /* Returns: (transfer full) (nullable): what is on the device */
 static char *
@@ -36,7 +42,7 @@ find_type (const MountOptions *options,
 }
 
 static gboolean
-judge (const MountToolResult  *result,
+judge (const ClusterRunResult *result,
        const char             *source,
        GError                **error)
 {
@@ -67,31 +73,34 @@ count_sectors (const char *source)
   return read + written;
 }
 
+static void
+report_progress_cb (int      pid,
+                    guint    waited_ms,
+                    gpointer data)
+{
+  Progress *progress = data;
+  guint64 sectors = count_sectors (progress->source);
+
+  if (sectors != progress->sectors)
+    cluster_resource_report (progress->resource, ++progress->checkpoint, _("checking the file system on '%s'"), progress->source);
+  progress->sectors = sectors;
+}
+
 /* A large file system takes hours, and is not to be left half repaired: PendingTimeoutMs counts only while its device does nothing. */
 static gboolean
 run_fsck (ClusterResource    *resource,
           const char *const  *argv,
           const char         *source,
-          MountToolResult    *result,
+          ClusterRunResult   *result,
           GError            **error)
 {
-  GCancellable *cancellable = cluster_resource_get_cancellable (resource);
-  g_autoptr(ClusterProcess) process = mount_tool_start (resource, argv, error);
-  guint64 before = G_MAXUINT64;
-  guint checkpoint = 0;
+  Progress progress = { resource, source, G_MAXUINT64 };
+  const ClusterRun run = { .argv = argv, .resource = resource, .output = CLUSTER_RUN_OUTPUT_NONE, .quote = CLUSTER_RUN_QUOTE_FIRST_LINE,
+                           .accepts_any_status = TRUE, .cancellable = cluster_resource_get_cancellable (resource),
+                           .tick = report_progress_cb, .tick_data = &progress };
 
-  if (process == NULL)
-    return FALSE;
-  do
-    {
-      guint64 sectors = count_sectors (source);
-
-      if (sectors != before)
-        cluster_resource_report (resource, ++checkpoint, _("checking the file system on '%s'"), source);
-      before = sectors;
-    }
-  while (!cluster_process_wait (process, LOOK_MS, cancellable, NULL) && !g_cancellable_is_cancelled (cancellable));
-  return mount_tool_finish (process, G_MAXUINT, cancellable, result, error);
+  report_progress_cb (0, 0, &progress);
+  return cluster_run (&run, CLUSTER_RUN_UNTIL_CANCELLED, result, error);
 }
 
 /**
@@ -116,7 +125,7 @@ mount_repair_run (ClusterResource     *resource,
   g_autofree char *type = NULL;
   g_autofree char *program = NULL;
   g_autofree char *path = NULL;
-  g_auto(MountToolResult) result = { 0 };
+  g_auto(ClusterRunResult) result = { 0 };
   const char *argv[8] = { "fsck", "-T", "-t" };
   guint n = 3;
 

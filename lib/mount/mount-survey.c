@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cluster-added.h"
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "mount-survey.h"
 #include "mount-table.h"
 
@@ -125,10 +125,9 @@ ask (MountSurvey *self, const char *const *argv)
 
   if (!is_installed (argv[0]))
     return NULL;
-  if (mount_query_run (argv, TOOL_TIMEOUT_MS, &output, NULL))
-    return g_steal_pointer (&output);
-  self->is_incomplete = TRUE;
-  return NULL;
+  output = cluster_run_for_output (&(ClusterRun){ .argv = argv }, TOOL_TIMEOUT_MS, NULL);
+  self->is_incomplete |= output == NULL;
+  return g_steal_pointer (&output);
 }
 
 static void
@@ -159,6 +158,18 @@ dup_log_directory (const MountSurvey *self, const char *options, const char *dat
   return matches (option, "log.*") ? resolve (self, data, directory, &(guint){ 0 }) : NULL;
 }
 
+/* The file may be missing, so only a program that does not end leaves the survey incomplete. Returns: (nullable) */
+static char *
+read_with (MountSurvey *self, const char *const *argv)
+{
+  g_auto (ClusterRunResult) result = { 0 };
+
+  if (cluster_run (&(ClusterRun){ .argv = argv, .accepts_any_status = TRUE }, TOOL_TIMEOUT_MS, &result, NULL))
+    return g_steal_pointer (&result.output);
+  self->is_incomplete = TRUE;
+  return NULL;
+}
+
 /* MyISAM writes each statement to its files, and never syncs them. */
 static gboolean
 uses_myisam (MountSurvey *self, const char *options, const char *data)
@@ -167,17 +178,15 @@ uses_myisam (MountSurvey *self, const char *options, const char *data)
 
   if (setting_matches (options, "--default.storage.engine", "myisam"))
     return TRUE;
-  if (!mount_query_run (MOUNT_ARGV ("find", "-H", data, "-mindepth", "1", "-maxdepth", "2", "-ignore_readdir_race",
-                                    "-name", "mysql", "-prune", "-o", "-name", "*.MYD", "-print", "-quit"),
-                        TOOL_TIMEOUT_MS, &table, NULL))
-    self->is_incomplete |= table == NULL;
+  table = read_with (self, CLUSTER_ARGV ("find", "-H", data, "-mindepth", "1", "-maxdepth", "2", "-ignore_readdir_race",
+                                         "-name", "mysql", "-prune", "-o", "-name", "*.MYD", "-print", "-quit"));
   return table != NULL && *table != '\0';
 }
 
 static void
 survey_mariadb (MountSurvey *self)
 {
-  g_autofree char *options = ask (self, MOUNT_ARGV ("my_print_defaults", "--mysqld"));
+  g_autofree char *options = ask (self, CLUSTER_ARGV ("my_print_defaults", "--mysqld"));
   g_autofree char *named = NULL, *data = NULL, *logs = NULL, *doublewrite = NULL;
 
   if (options == NULL)
@@ -210,15 +219,14 @@ static void
 survey_postgresql (MountSurvey *self, const char *file)
 {
   static const char *const names[] = { "fsync", "synchronous_commit", "full_page_writes" };
-  g_autofree char *settings = ask (self, MOUNT_ARGV ("pg_conftool", file, "show", "all"));
+  g_autofree char *settings = ask (self, CLUSTER_ARGV ("pg_conftool", file, "show", "all"));
   g_autofree char *data = settings != NULL ? dup_setting (settings, "data_directory", NULL) : NULL;
   g_autofree char *altered_file = NULL, *altered = NULL, *all = NULL;
 
   if (data == NULL || !is_inside (self, data))
     return;
   altered_file = g_build_filename (data, "postgresql.auto.conf", NULL);
-  if (!mount_query_run (MOUNT_ARGV ("head", "--bytes=1M", altered_file), TOOL_TIMEOUT_MS, &altered, NULL))
-    self->is_incomplete |= altered == NULL;
+  altered = read_with (self, CLUSTER_ARGV ("head", "--bytes=1M", altered_file));
   all = g_strconcat (settings, altered, NULL);
   for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
     {
@@ -255,7 +263,7 @@ static void
 survey_samba (MountSurvey *self)
 {
   g_autofree char *settings = is_installed ("smbd") && g_file_test ("/etc/samba/smb.conf", G_FILE_TEST_EXISTS)
-                                ? ask (self, MOUNT_ARGV ("testparm", "--suppress-prompt", "--skip-logic-checks"))
+                                ? ask (self, CLUSTER_ARGV ("testparm", "--suppress-prompt", "--skip-logic-checks"))
                                 : NULL;
   g_auto (GStrv) sections = g_strsplit (settings != NULL ? settings : "", "\n[", -1);
   const char *global = "";

@@ -2,111 +2,37 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 #include <string.h>
-#include <sys/wait.h>
 
 #include "cluster-error.h"
-#include "cluster-process-quote.h"
 #include "cluster-resource-health.h"
+#include "cluster-run.h"
 #include "mount-tool.h"
 
 #define FULL_BLOCKS 256
 
-static char *
-get_reason (ClusterProcess *process)
-{
-  g_autofree char *printed = cluster_process_dup_output (process, 2);
-
-  return cluster_process_quote (process, g_strdelimit (g_strchug (printed), "\n", '\0'));
-}
-
-/**
- * mount_tool_start:
- * @resource: a resource
- * @argv: a program and its arguments
- * @error: it could not be started
- *
- * Returns: (transfer full): its process, for mount_tool_finish()
- */
-ClusterProcess *
-mount_tool_start (ClusterResource    *resource,
-                  const char *const  *argv,
-                  GError            **error)
-{
-  const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-
-  return cluster_process_spawn (resource, &options, error);
-}
-
-/**
- * mount_tool_finish:
- * @process: of mount_tool_start()
- * @timeout_ms: how long it may still take; %G_MAXUINT: as long as nobody cancels
- * @cancellable: (nullable): ends it early
- * @result: (out): how it ended; cleared by the caller also after an error
- * @error: it did not end in time
- *
- * Waits. One that does not end in time is killed, and not waited for: it may be waiting for a device.
- *
- * Returns: whether it ran to its end
- */
-gboolean
-mount_tool_finish (ClusterProcess   *process,
-                   guint             timeout_ms,
-                   GCancellable     *cancellable,
-                   MountToolResult  *result,
-                   GError          **error)
-{
-  *result = (MountToolResult) { .status = -1 };
-  if (!cluster_process_wait (process, timeout_ms, cancellable, error))
-    {
-      cluster_process_signal_group (process, SIGKILL);
-      return FALSE;
-    }
-  result->status = cluster_process_get_wait_status (process);
-  result->reason = get_reason (process);
-  return TRUE;
-}
-
-/* Returns: whether it ran and answered 0 */
-static gboolean
-finish_or_fail (ClusterProcess     *process,
-                const char *const  *argv,
-                guint               timeout_ms,
-                GCancellable       *cancellable,
-                GError            **error)
-{
-  g_auto(MountToolResult) result = { 0 };
-
-  if (process == NULL)
-    return FALSE;
-  if (!mount_tool_finish (process, timeout_ms, cancellable, &result, error))
-    {
-      g_prefix_error (error, "%s: ", argv[0]);
-      return FALSE;
-    }
-  if (result.status == 0)
-    return TRUE;
-  if (*result.reason != '\0')
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s", result.reason);
-  else if (WIFEXITED (result.status))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s failed with exit code %d"), argv[0], WEXITSTATUS (result.status));
-  else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s was killed by signal %d"), argv[0], WTERMSIG (result.status));
-  return FALSE;
-}
-
+/* These programs name themselves in their complaints. A mount helper may leave a daemon, as those of FUSE do. */
 static gboolean
 run_or_fail (ClusterResource    *resource,
              const char *const  *argv,
              guint               timeout_ms,
              GCancellable       *cancellable,
+             char              **output,
              GError            **error)
 {
-  g_autoptr(ClusterProcess) process = mount_tool_start (resource, argv, error);
+  const ClusterRun run = { .argv = argv, .resource = resource, .starts_daemon = TRUE, .output = CLUSTER_RUN_OUTPUT_TAIL,
+                           .quote = CLUSTER_RUN_QUOTE_FIRST_LINE, .cancellable = cancellable };
+  g_auto(ClusterRunResult) result = { 0 };
+  g_autoptr(GError) problem = NULL;
+  gboolean is_done = cluster_run (&run, timeout_ms, &result, &problem);
 
-  return finish_or_fail (process, argv, timeout_ms, cancellable, error);
+  if (is_done && output != NULL)
+    *output = g_steal_pointer (&result.output);
+  else if (!is_done && result.has_ended && *result.reason != '\0')
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, result.reason);
+  else if (!is_done)
+    g_propagate_error (error, g_steal_pointer (&problem));
+  return is_done;
 }
 
 /**
@@ -143,7 +69,7 @@ mount_tool_mount (ClusterResource     *resource,
   argv[n++] = source;
   argv[n++] = "--target";
   argv[n++] = options->mount_point;
-  if (run_or_fail (resource, argv, G_MAXUINT, cluster_resource_get_cancellable (resource), error))
+  if (run_or_fail (resource, argv, CLUSTER_RUN_UNTIL_CANCELLED, cluster_resource_get_cancellable (resource), NULL, error))
     return TRUE;
   /* mount(8) may name only the system call that failed. The options are not repeated: they can contain a password. */
   if (*options->options != '\0')
@@ -173,7 +99,7 @@ mount_tool_unmount (ClusterResource     *resource,
   const char *argv[] = { "umount", "--", options->mount_point, NULL };
   const char *lazy_argv[] = { "umount", "--lazy", "--", options->mount_point, NULL };
 
-  return run_or_fail (resource, is_lazy ? lazy_argv : argv, timeout_ms, NULL, error);
+  return run_or_fail (resource, is_lazy ? lazy_argv : argv, timeout_ms, NULL, NULL, error);
 }
 
 /**
@@ -198,16 +124,16 @@ mount_tool_unmount_copy (ClusterResource  *resource,
   g_autofree char *namespace = g_strdup_printf ("--namespace=/proc/%d/ns/mnt", (int) pid);
   const char *argv[] = { "umount", namespace, "--internal-only", "--no-canonicalize", "--no-mtab", "--", target, NULL };
 
-  return run_or_fail (resource, argv, timeout_ms, NULL, error);
+  return run_or_fail (resource, argv, timeout_ms, NULL, NULL, error);
 }
 
 /* A failover would not help a full file system, so it is only degraded. XFS refuses writes with a few blocks left. */
 static void
 report_space (ClusterResource    *resource,
               const MountOptions *options,
-              ClusterProcess     *query)
+              char               *printed)
 {
-  g_autofree char *printed = cluster_process_dup_output (query, 1), *message = NULL;
+  g_autofree char *message = NULL;
   char *rest = printed;
   guint64 free_blocks = g_ascii_strtoull (rest, &rest, 10), blocks = g_ascii_strtoull (rest, &rest, 10);
   guint64 free_inodes = g_ascii_strtoull (rest, &rest, 10), inodes = g_ascii_strtoull (rest, &rest, 10);
@@ -240,33 +166,21 @@ mount_tool_check (ClusterResource     *resource,
   const char *stat_argv[] = { "stat", "--file-system", "--format=%a %b %d %c", "--", options->mount_point, NULL };
   const char *write_argv[] = { "dd", "if=/dev/urandom", output, "bs=512", "count=1", "conv=excl,fsync", "status=none", NULL };
   const char *remove_argv[] = { "rm", "-f", "--", file, NULL };
-  g_autoptr(ClusterProcess) query = mount_tool_start (resource, stat_argv, error);
+  g_autofree char *space = NULL;
 
-  if (!finish_or_fail (query, stat_argv, options->check_timeout_ms, cancellable, error))
+  if (!run_or_fail (resource, stat_argv, options->check_timeout_ms, cancellable, &space, error))
     {
       g_prefix_error (error, _("the file system on '%s' is not responding: "), options->mount_point);
       return FALSE;
     }
-  report_space (resource, options, query);
+  report_space (resource, options, space);
   if (!options->is_written || options->is_read_only)
     return TRUE;
   /* Whoever owns the directory may have put a link there, to what only root may write. */
-  if (run_or_fail (resource, remove_argv, options->check_timeout_ms, cancellable, error)
-      && run_or_fail (resource, write_argv, options->check_timeout_ms, cancellable, error)
-      && run_or_fail (resource, remove_argv, options->check_timeout_ms, cancellable, error))
+  if (run_or_fail (resource, remove_argv, options->check_timeout_ms, cancellable, NULL, error)
+      && run_or_fail (resource, write_argv, options->check_timeout_ms, cancellable, NULL, error)
+      && run_or_fail (resource, remove_argv, options->check_timeout_ms, cancellable, NULL, error))
     return TRUE;
   g_prefix_error (error, _("the file system on '%s' is not writable: "), options->mount_point);
   return FALSE;
-}
-
-/**
- * mount_tool_result_clear:
- * @result: a result
- *
- * Frees what it points to.
- */
-void
-mount_tool_result_clear (MountToolResult *result)
-{
-  g_clear_pointer (&result->reason, g_free);
 }

@@ -3,15 +3,14 @@
 
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
-#include <signal.h>
 
 #include "cluster-error.h"
 #include "cluster-multipath-map.h"
 #include "cluster-multipath.h"
-#include "cluster-process.h"
 #include "cluster-reach.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
+#include "cluster-run.h"
 
 #define COMMAND_MS 10000
 #define POLL_US (250 * G_TIME_SPAN_MILLISECOND)
@@ -20,13 +19,9 @@
 static gboolean
 run (ClusterResource *resource, const char *const *argv)
 {
-  const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
   g_autoptr (GError) error = NULL;
-  g_autoptr (ClusterProcess) process = cluster_process_spawn (resource, &options, &error);
 
-  if (process != NULL && !cluster_process_wait (process, COMMAND_MS, NULL, &error))
-    cluster_process_signal_group (process, SIGKILL);
-  else if (process != NULL && g_spawn_check_wait_status (cluster_process_get_wait_status (process), &error))
+  if (cluster_run (&(ClusterRun){ .argv = argv, .resource = resource }, COMMAND_MS, NULL, &error))
     return TRUE;
   cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s %s: %s", argv[0], argv[1], error->message);
   return FALSE;

@@ -2,13 +2,10 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 #include <string.h>
-#include <sys/wait.h>
 
 #include "cluster-command.h"
 #include "cluster-error.h"
-#include "cluster-process-quote.h"
 
 /**
  * cluster_command_parse:
@@ -62,42 +59,6 @@ cluster_command_validate (GVariantBuilder *problems,
     }
   if (message != NULL)
     g_variant_builder_add_parsed (problems, "{'property': <%s>, 'message': <%s>}", property, message);
-}
-
-char *
-cluster_command_describe_end (int status)
-{
-  if (status == -1)
-    return g_strdup (_ ("exited"));
-  if (WIFSIGNALED (status))
-    return g_strdup_printf (_ ("was killed by signal %d (%s)"), WTERMSIG (status), g_strsignal (WTERMSIG (status)));
-  return g_strdup_printf (_ ("exited with code %d"), WEXITSTATUS (status));
-}
-
-/* Waits for @process, whose output is captured, and kills it after @timeout_ms. Returns whether it exited with 0. */
-gboolean
-cluster_command_finish (ClusterProcess *process,
-                        const char *program,
-                        guint timeout_ms,
-                        GCancellable *cancellable,
-                        GError **error)
-{
-  g_autofree char *reason = NULL;
-  g_autofree char *end = NULL;
-
-  if (!cluster_process_wait (process, timeout_ms, cancellable, error))
-    {
-      cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, _ ("'%.256s': "), program);
-      return FALSE;
-    }
-  if (cluster_process_get_wait_status (process) == 0)
-    return TRUE;
-  reason = cluster_process_quote_last_error (process);
-  end = cluster_command_describe_end (cluster_process_get_wait_status (process));
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "'%.256s' %s%s%s", program, end, *reason != '\0' ? ": " : "",
-               reason);
-  return FALSE;
 }
 
 /* Returns FALSE if it was cancelled. */

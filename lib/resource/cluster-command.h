@@ -13,12 +13,6 @@ void cluster_command_validate (GVariantBuilder *problems,
                                const char *property,
                                gboolean is_required,
                                gboolean is_local);
-char *cluster_command_describe_end (int status);
-gboolean cluster_command_finish (ClusterProcess *process,
-                                 const char *program,
-                                 guint timeout_ms,
-                                 GCancellable *cancellable,
-                                 GError **error);
 gboolean cluster_command_pause (guint milliseconds, GCancellable *cancellable);
 
 G_END_DECLS

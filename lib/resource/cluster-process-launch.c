@@ -111,7 +111,7 @@ static int
 take_streams (const ClusterProcessPlan *plan)
 {
   for (int fd = 0; fd < 3; fd++)
-    if (dup2 (plan->streams[fd], fd) < 0)
+    if ((plan->streams[fd] == fd ? fcntl (fd, F_SETFD, 0) : dup2 (plan->streams[fd], fd)) < 0)
       return -1;
   syscall (SYS_close_range, 3, ~0U, 0);
   return 0;

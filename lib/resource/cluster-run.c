@@ -9,8 +9,8 @@
 
 #include "cluster-error.h"
 #include "cluster-excerpt.h"
-#include "cluster-process-offspring.h"
 #include "cluster-process-object.h"
+#include "cluster-process-offspring.h"
 #include "cluster-process-quote.h"
 #include "cluster-resource-private.h"
 #include "cluster-run.h"

@@ -7,7 +7,7 @@ G_BEGIN_DECLS
 
 /* Runs a program to its end. For the project's own programs and modules; not installed. */
 
-#define CLUSTER_ARGV(...) ((const char *const[]){ __VA_ARGS__, NULL })
+#define CLUSTER_ARGV(...) ((const char *const[]) { __VA_ARGS__, NULL })
 
 /* The limit of work that takes as long as the data is large. It needs a cancellable, such as that of an entry point,
  * which the monitor cancels after PendingTimeoutMs without progress. */
@@ -49,7 +49,7 @@ typedef struct
   /* The program may leave a daemon. See cluster_run(). */
   gboolean starts_daemon;
 
-  const char *directory; /* instead of / */
+  const char *directory; /* instead of /; entering it is a part of the start, to which the limit does not apply */
   /* With @resource, additions to its clean environment. Otherwise the whole environment, instead of the caller's. */
   const char *const *environment;
   const char *user;

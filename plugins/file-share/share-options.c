@@ -5,35 +5,20 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster-run.h"
 #include "share-options.h"
 
 /* Has Samba check Options in a file of their own, because one bad value makes it reject all of smb.conf. */
 
-/* timeout(1) exits with this status or a higher one if the program hangs or is missing. */
-#define EXIT_NOT_RUN 124
-#define TIME_LIMIT "timeout", "--kill-after=1", "10"
-
-/* Returns: the exit status. Sets @output and @errors if it is below EXIT_NOT_RUN. */
-static int
-run (const char *const *argv, char **output, char **errors)
-{
-  g_autoptr (GError) error = NULL;
-  int status;
-
-  if (g_spawn_sync (NULL, (char **) argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, output, errors, &status, &error)
-      && g_spawn_check_wait_status (status, &error))
-    return 0;
-  return error->domain == G_SPAWN_EXIT_ERROR ? error->code : EXIT_NOT_RUN;
-}
+#define TIMEOUT_MS 10000
 
 static char *
 find_match (const char *pattern, const char *text)
 {
   g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
-  g_autofree char *valid = g_utf8_make_valid (text, -1);
   g_autoptr (GMatchInfo) match = NULL;
 
-  return g_regex_match (regex, valid, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
+  return g_regex_match (regex, text, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
 }
 
 /* testparm does not load modules, and smbd refuses every client of a share whose module is missing. */
@@ -41,9 +26,11 @@ static char *
 find_missing_module (const char *list)
 {
   g_auto (GStrv) modules = g_strsplit_set (list, " ,;\"", -1), built_in = NULL;
-  g_autofree char *build = NULL, *errors = NULL, *directory = NULL;
+  g_autofree char *build =
+    cluster_run_for_output (&(ClusterRun){ .argv = CLUSTER_ARGV ("smbd", "--build-options") }, TIMEOUT_MS, NULL);
+  g_autofree char *directory = NULL;
 
-  if (run ((const char *const[]){ TIME_LIMIT, "smbd", "--build-options", NULL }, &build, &errors) != 0)
+  if (build == NULL)
     return NULL;
   directory = find_match ("MODULESDIR: (.+)", build);
   built_in = g_strsplit_set (build, " \n", -1);
@@ -65,17 +52,17 @@ find_missing_module (const char *list)
 static char *
 test_file (const char *path)
 {
-  const char *const argv[] = { TIME_LIMIT, "testparm", "--suppress-prompt", "--skip-logic-checks", "--debuglevel=1",
-                               path,       NULL };
-  g_autofree char *output = NULL, *errors = NULL, *complaint = NULL, *modules = NULL;
-  int status = run (argv, &output, &errors);
+  const char *const argv[] = { "testparm", "--suppress-prompt", "--skip-logic-checks", "--debuglevel=1", path, NULL };
+  g_autofree char *complaint = NULL, *modules = NULL;
+  g_auto (ClusterRunResult) result = { 0 };
 
-  if (status >= EXIT_NOT_RUN)
+  cluster_run (&(ClusterRun){ .argv = argv }, TIMEOUT_MS, &result, NULL);
+  if (result.exit_code < 0)
     return NULL;
-  complaint = find_match ("^(Unknown parameter.*|Global parameter.*|.*(?=\nError loading services))", errors);
+  complaint = find_match ("^(Unknown parameter.*|Global parameter.*|.*(?=\nError loading services))", result.errors);
   if (complaint != NULL)
     return g_strdup_printf (_ ("Samba does not accept an option: %s"), complaint);
-  modules = find_match ("^\\s*vfs objects = (.+)", output);
+  modules = find_match ("^\\s*vfs objects = (.+)", result.output);
   return modules != NULL ? find_missing_module (modules) : NULL;
 }
 

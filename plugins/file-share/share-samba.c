@@ -4,40 +4,11 @@
 #include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "cluster-error.h"
-#include "cluster-process.h"
+#include "cluster-run.h"
 #include "share-samba.h"
 
 #define TIMEOUT_MS 20000
-
-/* Returns the program once it has exited, with whatever status. */
-static ClusterProcess *
-run (ClusterResource *resource, const char *const *argv, GError **error)
-{
-  ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-  g_autoptr (ClusterProcess) process = cluster_process_spawn (resource, &options, error);
-
-  if (process == NULL)
-    return NULL;
-  if (cluster_process_wait (process, TIMEOUT_MS, NULL, error))
-    return g_steal_pointer (&process);
-  cluster_process_signal (process, SIGKILL);
-  return NULL;
-}
-
-static gboolean
-check_success (ClusterProcess *process, const char *program, GError **error)
-{
-  g_autofree char *complaint = NULL;
-
-  if (cluster_process_get_wait_status (process) == 0)
-    return TRUE;
-  complaint = cluster_process_dup_output (process, STDERR_FILENO);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("%1$s failed: %2$s"), program, g_strstrip (complaint));
-  return FALSE;
-}
 
 /**
  * share_samba_tell:
@@ -55,9 +26,8 @@ gboolean
 share_samba_tell (ClusterResource *resource, const char *message, const char *argument, GError **error)
 {
   const char *argv[] = { "smbcontrol", "--timeout=10", "smbd", message, argument, NULL };
-  g_autoptr (ClusterProcess) process = run (resource, argv, error);
 
-  return process != NULL && check_success (process, argv[0], error);
+  return cluster_run (&(ClusterRun){ .argv = argv, .resource = resource }, TIMEOUT_MS, NULL, error);
 }
 
 /**
@@ -72,21 +42,23 @@ share_samba_tell (ClusterResource *resource, const char *message, const char *ar
 gboolean
 share_samba_look_up (ClusterResource *resource, const char *name, char **path, GError **error)
 {
-  g_autofree char *section = g_strconcat ("--section-name=", name, NULL), *complaint = NULL;
+  g_autofree char *section = g_strconcat ("--section-name=", name, NULL);
   const char *argv[] = {
     "testparm", "--suppress-prompt", "--skip-logic-checks", section, "--parameter-name=path", NULL
   };
-  g_autoptr (ClusterProcess) process = run (resource, argv, error);
+  g_auto (ClusterRunResult) result = { 0 };
+  g_autoptr (GError) problem = NULL;
 
   *path = NULL;
-  if (process == NULL)
-    return FALSE;
-  complaint = cluster_process_dup_output (process, STDERR_FILENO);
-  if (strstr (complaint, "Unknown section") != NULL)
+  cluster_run (&(ClusterRun){ .argv = argv, .resource = resource }, TIMEOUT_MS, &result, &problem);
+  if (result.has_ended && strstr (result.errors, "Unknown section") != NULL)
     return TRUE;
-  if (!check_success (process, argv[0], error))
-    return FALSE;
-  *path = g_strchomp (cluster_process_dup_output (process, STDOUT_FILENO));
+  if (problem != NULL)
+    {
+      g_propagate_error (error, g_steal_pointer (&problem));
+      return FALSE;
+    }
+  *path = g_strchomp (g_steal_pointer (&result.output));
   return TRUE;
 }
 
@@ -123,23 +95,14 @@ add_client (GArray *clients, JsonNode *connection, const char *folded_name)
 GArray *
 share_samba_list_clients (ClusterResource *resource, const char *name, GError **error)
 {
-  g_autofree char *file = NULL, *folded_name = g_utf8_casefold (name, -1);
-  /* With hundreds of clients, the list is longer than the output that is kept of a process. */
-  int fd = g_file_open_tmp ("cluster-smbstatus-XXXXXX", &file, error);
-  const char *argv[] = { "sh", "-c", "exec smbstatus --shares --json >\"$0\"", file, NULL };
+  const ClusterRun run = { .argv = CLUSTER_ARGV ("smbstatus", "--shares", "--json"), .resource = resource };
+  g_autofree char *status = cluster_run_for_output (&run, TIMEOUT_MS, error), *folded_name = g_utf8_casefold (name, -1);
   g_autoptr (JsonParser) parser = json_parser_new_immutable ();
-  g_autoptr (ClusterProcess) process = NULL;
   g_autoptr (JsonNode) connections = NULL;
   GArray *clients;
 
-  if (fd < 0)
-    return NULL;
-  close (fd);
-  process = run (resource, argv, error);
-  if (process != NULL && check_success (process, "smbstatus", error)
-      && json_parser_load_from_file (parser, file, error))
+  if (status != NULL && json_parser_load_from_data (parser, status, -1, error))
     connections = json_path_query ("$.tcons.*", json_parser_get_root (parser), error);
-  unlink (file);
   if (connections == NULL)
     return NULL;
   clients = g_array_new (FALSE, FALSE, sizeof (int));

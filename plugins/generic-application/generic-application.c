@@ -21,6 +21,7 @@
 #include "cluster-process.h"
 #include "cluster-resource-files.h"
 #include "cluster-resource-private.h"
+#include "cluster-run.h"
 
 /* How long after its program has ended a daemon may take to write its pid file, and between two looks */
 #define PID_FILE_LIMIT_MS 10000
@@ -36,16 +37,13 @@ typedef struct
 static ClusterProcess *
 spawn (ClusterResource           *resource,
        const ApplicationOptions  *options,
-       char                     **argv,
-       gboolean                   capture,
        GError                   **error)
 {
   const ClusterProcessOptions process_options = {
-    .argv = (const char *const *) argv,
+    .argv = (const char *const *) options->argv,
     .directory = options->directory,
     .environment = (const char *const *) options->environment,
     .user = options->user,
-    .capture = capture,
   };
 
   return cluster_process_spawn (resource, &process_options, error);
@@ -60,9 +58,19 @@ run_command (ClusterResource           *resource,
              GCancellable              *cancellable,
              GError                   **error)
 {
-  g_autoptr(ClusterProcess) process = spawn (resource, options, argv, TRUE, error);
+  const ClusterRun run = {
+    .argv = (const char *const *) argv,
+    .resource = resource,
+    .starts_daemon = TRUE,
+    .directory = options->directory,
+    .environment = (const char *const *) options->environment,
+    .user = options->user,
+    .output = CLUSTER_RUN_OUTPUT_TAIL,
+    .quote = CLUSTER_RUN_QUOTE_LAST_LINE,
+    .cancellable = cancellable,
+  };
 
-  return process != NULL && cluster_command_finish (process, argv[0], timeout_ms, cancellable, error);
+  return cluster_run (&run, timeout_ms, NULL, error);
 }
 
 static gboolean
@@ -74,7 +82,7 @@ main_ended_cb (gpointer user_data)
 
   g_mutex_lock (&application->lock);
   if (application->main != NULL && !cluster_process_is_running (application->main))
-    end = cluster_command_describe_end (cluster_process_get_wait_status (application->main));
+    end = cluster_run_describe_end (cluster_process_get_wait_status (application->main));
   g_mutex_unlock (&application->lock);
   if (end != NULL)
     cluster_resource_signal_failure (resource, _("the application %s"), end);
@@ -163,7 +171,7 @@ find_daemon (ClusterResource           *resource,
     return NULL;
   if (cluster_process_get_wait_status (starter) != 0)
     {
-      end = cluster_command_describe_end (cluster_process_get_wait_status (starter));
+      end = cluster_run_describe_end (cluster_process_get_wait_status (starter));
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%.256s' %s before its daemon started; see the journal for its output"),
                    options->argv[0], end);
       return NULL;
@@ -206,7 +214,7 @@ application_online (ClusterResource  *resource,
   application_copy_stop (resource, SIGKILL, 0, NULL);
   cluster_process_tree_kill (resource);
   remove_old_pid_file (options->pid_file);
-  process = spawn (resource, options, options->argv, FALSE, &problem);
+  process = spawn (resource, options, &problem);
   if (process == NULL)
     {
       ClusterResourceResult result = get_start_result (problem);

@@ -7,6 +7,7 @@
 #include "cluster-hand-back.h"
 #include "cluster-process.h"
 #include "cluster-review-private.h"
+#include "cluster-run.h"
 #include "script-action.h"
 #include "script-probe.h"
 
@@ -64,12 +65,12 @@ script_online (ClusterResource  *resource,
   g_atomic_int_set (&script->is_open, TRUE);
   if (cluster_resource_was_found (resource))
     return CLUSTER_RESOURCE_DONE;
-  result = script_action_run (resource, "open", G_MAXUINT, cancellable, &problem);
+  result = script_action_run (resource, "open", CLUSTER_RUN_UNTIL_CANCELLED, cancellable, &problem);
   if (result == SCRIPT_DONE || result == SCRIPT_UNKNOWN_VERB)
     {
       g_clear_error (&problem);
       cluster_resource_report (resource, 1, _("running the script's online action"));
-      result = script_action_run (resource, "online", G_MAXUINT, cancellable, &problem);
+      result = script_action_run (resource, "online", CLUSTER_RUN_UNTIL_CANCELLED, cancellable, &problem);
     }
   if (problem != NULL)
     g_propagate_error (error, g_steal_pointer (&problem));
@@ -99,7 +100,7 @@ static ClusterResourceResult
 script_offline (ClusterResource  *resource,
                 GError          **error)
 {
-  if (script_action_run (resource, "offline", G_MAXUINT, cluster_resource_get_cancellable (resource), error) != SCRIPT_DONE)
+  if (script_action_run (resource, "offline", CLUSTER_RUN_UNTIL_CANCELLED, cluster_resource_get_cancellable (resource), error) != SCRIPT_DONE)
     return CLUSTER_RESOURCE_FAILED;
   clean_up (resource);
   return CLUSTER_RESOURCE_DONE;

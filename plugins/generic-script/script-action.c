@@ -2,14 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 #include <string.h>
 #include <sys/wait.h>
-#include <unistd.h>
 
 #include "cluster-error.h"
-#include "cluster-process-quote.h"
-#include "cluster-process.h"
+#include "cluster-run.h"
 #include "script-action.h"
 
 #define EXIT_UNKNOWN_VERB 3
@@ -89,17 +86,16 @@ build_environment (ClusterResource  *resource,
 }
 
 static ScriptResult
-judge (ClusterProcess  *process,
-       const char      *path,
-       const char      *verb,
-       GError         **error)
+judge (const ClusterRunResult  *ended,
+       const char              *path,
+       const char              *verb,
+       GError                 **error)
 {
-  int status = cluster_process_get_wait_status (process);
-  g_autofree char *reason = NULL;
+  int status = ended->status;
+  const char *reason = ended->reason;
 
   if (status == 0)
     return SCRIPT_DONE;
-  reason = cluster_process_quote_last_error (process);
   if (WIFSIGNALED (status))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%.256s %s' was killed by signal %d%s%s"), path, verb, WTERMSIG (status),
                  *reason != '\0' ? ": " : "", reason);
@@ -111,21 +107,17 @@ judge (ClusterProcess  *process,
 
 static void
 log_output (ClusterResource *resource,
-            ClusterProcess  *process,
+            const char      *printed,
             const char      *verb)
 {
-  for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)
-    {
-      g_autofree char *printed = cluster_process_dup_output (process, fd);
-      g_auto(GStrv) lines = g_strsplit (printed, "\n", -1);
-      guint count = g_strv_length (lines), first = count - MIN (count, LOGGED_LINES_MAX);
+  g_auto(GStrv) lines = g_strsplit (printed, "\n", -1);
+  guint count = g_strv_length (lines), first = count - MIN (count, LOGGED_LINES_MAX);
 
-      if (first > 0)
-        cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: …", verb);
-      for (guint i = first; i < count; i++)
-        if (*lines[i] != '\0')
-          cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: %s", verb, lines[i]);
-    }
+  if (first > 0)
+    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: …", verb);
+  for (guint i = first; i < count; i++)
+    if (*lines[i] != '\0')
+      cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: %s", verb, lines[i]);
 }
 
 static ScriptResult
@@ -141,11 +133,11 @@ get_start_result (const GError *error)
  * script_action_run:
  * @resource: a resource
  * @verb: what the script shall do
- * @timeout_ms: how long it may take; %G_MAXUINT: as long as nobody cancels
+ * @timeout_ms: how long it may take, or %CLUSTER_RUN_UNTIL_CANCELLED
  * @cancellable: (nullable): ends it early
  * @error: for every result but done: what happened, with the last line that the script printed to its standard error
  *
- * Runs the script with one verb. A script that is cut short is killed with the commands of its process group.
+ * Runs the script with one verb. A script that is cut short is killed with its commands, but not its daemons.
  *
  * Returns: how it ended
  */
@@ -160,8 +152,11 @@ script_action_run (ClusterResource  *resource,
   g_autofree char *user = cluster_resource_dup_string (resource, "User");
   g_auto(GStrv) environment = build_environment (resource, error);
   const char *argv[] = { path, verb, NULL };
-  const ClusterProcessOptions options = { .argv = argv, .environment = (const char *const *) environment, .user = user, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = NULL;
+  g_autofree char *name = g_strjoin (" ", path, verb, NULL);
+  const ClusterRun run = { .argv = argv, .name = name, .resource = resource, .starts_daemon = TRUE, .environment = (const char *const *) environment,
+                           .user = user, .output = CLUSTER_RUN_OUTPUT_TAIL, .quote = CLUSTER_RUN_QUOTE_LAST_LINE, .accepts_any_status = TRUE,
+                           .cancellable = cancellable };
+  g_auto(ClusterRunResult) ended = { 0 };
   g_autoptr(GError) problem = NULL;
   ScriptResult result = SCRIPT_FAILED;
 
@@ -173,22 +168,18 @@ script_action_run (ClusterResource  *resource,
                    path != NULL ? path : "");
       return SCRIPT_INVALID;
     }
-  process = cluster_process_spawn (resource, &options, &problem);
-  if (process == NULL)
+  if (cluster_run (&run, timeout_ms, &ended, &problem))
+    result = judge (&ended, path, verb, error);
+  else
     {
       result = get_start_result (problem);
       g_propagate_error (error, g_steal_pointer (&problem));
-      return result;
-    }
-  if (cluster_process_wait (process, timeout_ms, cancellable, error))
-    result = judge (process, path, verb, error);
-  else
-    {
-      cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, "'%.256s %s': ", path, verb);
     }
   /* The checks also fail at every probe of a standby. */
-  if (result == SCRIPT_FAILED && !g_str_has_suffix (verb, "-alive"))
-    log_output (resource, process, verb);
+  if (result == SCRIPT_FAILED && ended.has_started && !g_str_has_suffix (verb, "-alive"))
+    {
+      log_output (resource, ended.output, verb);
+      log_output (resource, ended.errors, verb);
+    }
   return result;
 }

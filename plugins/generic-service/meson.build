@@ -16,7 +16,7 @@ service_cron_dep = declare_dependency(
     c_args: '-DCLUSTER_BIN_DIR="@0@"'.format(bindir), include_directories: [root_inc, include_directories('../../lib/resource')], dependencies: gio_unix_dep, pic: true, gnu_symbol_visibility: 'hidden'),
   include_directories: include_directories('.'), dependencies: gio_unix_dep,
 )
-executable('cluster-release-cron', 'service-cron-release.c', include_directories: root_inc, dependencies: service_cron_dep, install: true, install_dir: libexecdir)
+executable('cluster-release-cron', 'service-cron-release.c', include_directories: root_inc, dependencies: [service_cron_dep, cluster_run_dep], install: true, install_dir: libexecdir)
 module_dependencies = [service_cron_dep, cluster_bounded_call_dep, cluster_command_dep, cluster_mount_table_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]
 
 observer_sources = files('service-observer.c', 'service-observer-packages.c', 'service-observer-queue.c', 'service-observer-record.c', 'service-places.c', 'service-survey.c')

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
 #include <grp.h>
 #include <pwd.h>
-#include <sys/wait.h>
+#include <signal.h>
 
-#include "cluster-command.h"
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "service-context.h"
 #include "service-unit.h"
 
-#define TIMEOUT_SECONDS "20"
-#define EXIT_NO_USER 217 /* as in systemd */
+#define TIMEOUT_MS 20000
 
 static char *
 dup_setting (const ServiceMember *unit, const char *name)
@@ -81,22 +81,15 @@ read_user (ServiceContext *self, const ServiceMember *unit)
   self->environment = g_environ_setenv (self->environment, "HOME", account.pw_dir, FALSE);
 }
 
-static void
-become_user (gpointer data)
-{
-  const ServiceContext *self = data;
-
-  if (!self->is_user_known || setgroups (self->n_groups, self->groups) != 0 || setgid (self->gid) != 0
-      || setuid (self->uid) != 0)
-    _exit (EXIT_NO_USER);
-}
-
+/* NOT_FOUND is for the engine's answer that an object does not exist. */
 static int
-classify (int status, const char *errors)
+classify (const ClusterRunResult *result)
 {
-  if (WIFSIGNALED (status) || WEXITSTATUS (status) == 128 + SIGKILL)
+  if (!result->has_started)
+    return CLUSTER_ERROR_FAILED;
+  if (result->exit_code < 0 || result->exit_code == 128 + SIGKILL)
     return CLUSTER_ERROR_TIMED_OUT;
-  if (g_regex_match_simple ("no such (image|object|container)|not known", errors, G_REGEX_CASELESS | G_REGEX_RAW, 0))
+  if (g_regex_match_simple ("no such (image|object|container)|not known", result->errors, G_REGEX_CASELESS, 0))
     return CLUSTER_ERROR_NOT_FOUND;
   return CLUSTER_ERROR_FAILED;
 }
@@ -126,21 +119,34 @@ service_context_clear (ServiceContext *self)
 char *
 service_context_ask (const ServiceContext *self, const char *const *argv, GError **error)
 {
+  g_autoptr (GArray) groups = g_array_new (FALSE, FALSE, sizeof (gid_t));
+  const ClusterProcessUser identity = { .is_switched = TRUE, .uid = self->uid, .gid = self->gid, .groups = groups };
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
-  g_autofree char *output = NULL, *errors = NULL, *end = NULL;
   g_auto (GStrv) command = NULL;
-  int status;
+  /* Rootless Podman leaves a daemon. The output can quote a secret from the environment. */
+  ClusterRun run = { .name = argv[0],
+                     .starts_daemon = TRUE,
+                     .environment = (const char *const *) self->environment,
+                     .identity = &identity,
+                     .quote = CLUSTER_RUN_QUOTE_NOTHING };
+  g_auto (ClusterRunResult) result = { 0 };
+  g_autoptr (GError) problem = NULL;
 
-  g_strv_builder_add_many (builder, "/usr/bin/timeout", "--signal=KILL", TIMEOUT_SECONDS, NULL);
+  if (!self->is_user_known)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                   _ ("cannot run '%s', because the user of the unit is not known on this node"), argv[0]);
+      return NULL;
+    }
+  g_array_append_vals (groups, self->groups, (guint) self->n_groups);
+  /* The directory may be on a disk that hangs, so it is entered within the time limit. */
+  g_strv_builder_add_many (builder, "/usr/bin/env", "--chdir", self->directory != NULL ? self->directory : "/", "--",
+                           NULL);
   g_strv_builder_addv (builder, (const char **) argv);
   command = g_strv_builder_end (builder);
-  if (!g_spawn_sync (self->directory, command, self->environment, G_SPAWN_DEFAULT, become_user, (gpointer) self,
-                     &output, &errors, &status, error))
-    return NULL;
-  if (status == 0)
-    return g_utf8_make_valid (output, -1);
-  /* The message leaves out the output, which can quote a secret from the environment. */
-  end = cluster_command_describe_end (status);
-  g_set_error (error, CLUSTER_ERROR, classify (status, errors), "'%s' %s", argv[0], end);
+  run.argv = (const char *const *) command;
+  if (cluster_run (&run, TIMEOUT_MS, &result, &problem))
+    return g_steal_pointer (&result.output);
+  g_set_error_literal (error, CLUSTER_ERROR, classify (&result), problem->message);
   return NULL;
 }

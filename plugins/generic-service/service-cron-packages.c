@@ -6,7 +6,10 @@
 #include <sys/stat.h>
 
 #include "cluster-package-lock.h"
+#include "cluster-run.h"
 #include "service-cron-packages.h"
+
+#define DIVERT_LIMIT_MS 300000
 
 typedef struct
 {
@@ -174,15 +177,8 @@ service_cron_packages_divert (ServiceCronPackages *self,
                               gboolean is_wanted,
                               GError **error)
 {
-  g_autoptr (GSubprocess) process = g_subprocess_new (
-    G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_MERGE, error, "dpkg-divert", "--admindir",
-    self->directory, "--local", "--no-rename", "--divert", target, is_wanted ? "--add" : "--remove", path, NULL);
-  g_autofree char *output = NULL;
+  const char *const *argv = CLUSTER_ARGV ("dpkg-divert", "--admindir", self->directory, "--local", "--no-rename",
+                                          "--divert", target, is_wanted ? "--add" : "--remove", path);
 
-  if (process == NULL || !g_subprocess_communicate_utf8 (process, NULL, NULL, &output, NULL, error))
-    return FALSE;
-  if (g_subprocess_get_successful (process))
-    return TRUE;
-  g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_FAILED, g_strstrip (output));
-  return FALSE;
+  return cluster_run (&(ClusterRun){ .argv = argv }, DIVERT_LIMIT_MS, NULL, error);
 }

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-run.h"
 #include "service-enable.h"
 
 /* Turns on a unit's start at boot. Nothing in the cluster turns it off: `systemctl disable` deletes linked units and
  * aliases. */
+
+#define ENABLE_LIMIT_MS 50000
 
 static gboolean
 is_init_script (const ServiceMember *unit)
@@ -24,14 +27,11 @@ service_enable_is_possible (const ServiceMember *unit)
 gboolean
 service_enable (const char *name, GError **error)
 {
-  const char *const command[] = { "timeout", "50", "systemctl", "enable", "--quiet", "--no-reload", "--", name, NULL };
+  const char *const command[] = { "systemctl", "enable", "--quiet", "--no-reload", "--", name, NULL };
   g_autoptr (ServiceMember) unit = service_member_read (name, error);
-  int status;
 
   if (unit == NULL || !service_enable_is_possible (unit))
     return unit != NULL;
   /* Only systemctl can enable an init script; systemd itself refuses. */
-  return g_spawn_sync (NULL, (char **) command, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL,
-                       NULL, NULL, &status, error)
-         && g_spawn_check_wait_status (status, error);
+  return cluster_run (&(ClusterRun){ .argv = command }, ENABLE_LIMIT_MS, NULL, error);
 }

@@ -7,10 +7,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "cluster-command.h"
 #include "cluster-error.h"
 #include "cluster-proc-stat.h"
 #include "cluster-review-private.h"
+#include "cluster-run.h"
 #include "service-bus.h"
 #include "service-job.h"
 #include "service-reload.h"
@@ -224,13 +224,11 @@ ask_postgresql (ClusterResource *resource)
   g_autofree char *pid = g_strdup_printf ("%u", leader != NULL ? g_variant_get_uint32 (leader) : 0);
   g_autofree char *user = dup_user (pid), *answer = NULL;
   const char *const argv[] = { "sh", "-c", ask_script, "sh", pid, NULL };
-  const ClusterProcessOptions options = { .argv = argv, .user = user, .capture = TRUE };
-  g_autoptr (ClusterProcess) process = user != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
 
-  if (process == NULL || !cluster_command_finish (process, "psql", ASK_LIMIT_MS, NULL, NULL))
-    return 0;
-  answer = cluster_process_dup_output (process, STDOUT_FILENO);
-  return g_ascii_strtoll (answer, NULL, 10);
+  if (user != NULL)
+    answer =
+      cluster_run_for_output (&(ClusterRun){ .argv = argv, .resource = resource, .user = user }, ASK_LIMIT_MS, NULL);
+  return answer != NULL ? g_ascii_strtoll (answer, NULL, 10) : 0;
 }
 
 /* Tells the monitor when the running @unit has last read its files. A reload changes the unit's state twice. */

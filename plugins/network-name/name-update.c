@@ -2,12 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cluster-process-quote.h"
 #include "cluster-process.h"
+#include "cluster-run.h"
 #include "name-query.h"
 #include "name-update.h"
 
@@ -61,11 +60,8 @@ is_unlike (const char *printed)
 static void
 set_update_error (GError            **error,
                   const NameOptions  *options,
-                  ClusterProcess     *process)
+                  const char         *text)
 {
-  g_autofree char *printed = cluster_process_dup_output (process, 2);
-  g_autofree char *text = g_strstrip (g_strdelimit (cluster_process_quote (process, printed), "\n", ' '));
-
   if (strstr (text, "REFUSED") != NULL || strstr (text, "NOTAUTH") != NULL || strstr (text, "BADKEY") != NULL || strstr (text, "BADSIG") != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
                  _("the DNS server refused the update of '%s' from this node (%s); check KeyFile or Keytab, and the server's update-policy"), options->name, text);
@@ -86,9 +82,8 @@ send_update (ClusterResource    *resource,
   g_autofree char *keytab = options->keytab != NULL ? g_strconcat ("KRB5_CLIENT_KTNAME=", options->keytab, NULL) : NULL;
   const char *environment[] = { keytab, "KRB5CCNAME=MEMORY:cluster", NULL };
   const char *argv[8] = { "nsupdate", "-t", limit };
-  ClusterProcessOptions process_options = { .argv = argv, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = NULL;
-  g_autofree char *printed = NULL;
+  ClusterRun run = { .argv = argv, .resource = resource, .accepts_any_status = TRUE, .cancellable = cancellable };
+  g_auto(ClusterRunResult) result = { 0 };
 
   if (options->is_gss)
     argv[3] = "-g";
@@ -98,24 +93,20 @@ send_update (ClusterResource    *resource,
       argv[4] = options->key_file;
     }
   if (keytab != NULL)
-    process_options.environment = environment;
+    run.environment = environment;
   g_string_append (script, "send\n");
-  process_options.input = script->str;
-  process = cluster_process_spawn (resource, &process_options, error);
-  if (process == NULL)
-    return UPDATE_FAILED;
-  if (!cluster_process_wait (process, timeout_ms + PATIENCE_MS, cancellable, error))
+  run.input = script->str;
+  if (!cluster_run (&run, timeout_ms + PATIENCE_MS, &result, error))
     {
-      cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, _("cannot update '%s' in DNS: "), options->name);
+      if (result.has_started)
+        g_prefix_error (error, _("cannot update '%s' in DNS: "), options->name);
       return UPDATE_FAILED;
     }
-  if (cluster_process_get_wait_status (process) == 0)
+  if (result.status == 0)
     return UPDATE_DONE;
-  printed = cluster_process_dup_output (process, 2);
-  if (is_unlike (printed))
+  if (is_unlike (result.errors))
     return UPDATE_UNLIKE;
-  set_update_error (error, options, process);
+  set_update_error (error, options, result.reason);
   return UPDATE_FAILED;
 }
 

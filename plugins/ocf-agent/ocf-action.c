@@ -2,12 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 #include <string.h>
-#include <sys/wait.h>
 
 #include "cluster-error.h"
 #include "cluster-process-quote.h"
+#include "cluster-run.h"
 #include "ocf-action.h"
 #include "ocf-lsb.h"
 
@@ -15,6 +14,13 @@
 
 /* An agent may be slower than the monitor's patience as long as it keeps to its own limit. */
 #define REPORT_INTERVAL_MS 5000
+#define KILL_WAIT_MS 1000
+
+typedef struct
+{
+  ClusterResource *resource;
+  const OcfCall *call;
+} Action;
 
 static const struct
 {
@@ -89,33 +95,35 @@ log_errors (ClusterResource *resource,
       cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: %s", call->action, lines[i]);
 }
 
-/* Waits for the agent, telling the monitor that it is still within its own time. Returns: whether it ended by itself */
-static gboolean
-wait_for_agent (ClusterResource *resource,
-                const OcfCall   *call,
-                ClusterProcess  *process,
-                GCancellable    *cancellable,
-                char           **reason)
+/* Tells the monitor that the agent is still within its own time. One operation may run several actions, and its checkpoints must rise throughout. */
+static void
+report_progress_cb (int      pid,
+                    guint    waited_ms,
+                    gpointer data)
 {
-  for (guint waited_ms = 0; waited_ms < call->timeout_ms; waited_ms += REPORT_INTERVAL_MS)
-    {
-      guint slice_ms = MIN (REPORT_INTERVAL_MS, call->timeout_ms - waited_ms);
-      g_autoptr(GError) error = NULL;
+  const Action *action = data;
 
-      if (cluster_process_wait (process, slice_ms, cancellable, &error))
-        return TRUE;
-      if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-        {
-          *reason = g_strdup (_("the action was canceled"));
-          return FALSE;
-        }
-      /* One operation may run several actions, and its checkpoints must rise throughout. */
-      if (call->interval_ms == 0)
-        cluster_resource_report (resource, (guint) (g_get_monotonic_time () / G_USEC_PER_SEC), _("%s has been running for %u s (timeout %u s)"), call->action,
-                                 (waited_ms + slice_ms) / 1000, call->timeout_ms / 1000);
+  cluster_resource_report (action->resource, (guint) (g_get_monotonic_time () / G_USEC_PER_SEC), _("%s has been running for %u s (timeout %u s)"),
+                           action->call->action, waited_ms / 1000, action->call->timeout_ms / 1000);
+}
+
+/* Returns: what stands for the exit code of an agent that did not run to its end */
+static OcfExit
+explain_failure (const OcfCall          *call,
+                 const ClusterRunResult *result,
+                 const GError           *error,
+                 char                  **reason)
+{
+  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
+    *reason = g_strdup (_("the action was canceled"));
+  else if (result->has_started)
+    *reason = g_strdup_printf (_("timed out after %u ms"), call->timeout_ms);
+  else
+    {
+      *reason = g_file_test (call->identity->path, G_FILE_TEST_EXISTS) ? g_strdup (error->message) : ocf_identity_describe_absence (call->identity);
+      return get_start_exit (error);
     }
-  *reason = g_strdup_printf (_("timed out after %u ms"), call->timeout_ms);
-  return FALSE;
+  return OCF_TIMED_OUT;
 }
 
 /**
@@ -126,8 +134,8 @@ wait_for_agent (ClusterResource *resource,
  * @cancellable: (nullable): ends it early
  * @reason: (out): what the agent said about it; empty when nothing
  *
- * Runs one action of an agent: one process, no shell in between. An agent that is too slow or cancelled is killed with its process group; what it
- * left running stays in the resource's process tree.
+ * Runs one action of an agent: one process, no shell in between. An agent that is too slow or cancelled is killed with its commands; its
+ * daemons stay in the resource's process tree.
  *
  * Returns: the agent's exit code, or what stands for it when it could not be run or had to be killed
  */
@@ -139,38 +147,33 @@ ocf_action_run (ClusterResource  *resource,
                 char            **reason)
 {
   const char *argv[] = { call->identity->path, call->identity->is_lsb ? ocf_lsb_get_action (call->action) : call->action, NULL };
-  const ClusterProcessOptions options = {
+  Action action = { resource, call };
+  const ClusterRun run = {
     .argv = argv,
+    .resource = resource,
+    .starts_daemon = TRUE,
     .environment = (const char *const *) environment,
-    .capture = call->interval_ms != 0 ? CLUSTER_PROCESS_CAPTURE_ERRORS : TRUE,
+    .output = call->interval_ms != 0 ? CLUSTER_RUN_OUTPUT_NONE : CLUSTER_RUN_OUTPUT_TAIL,
+    .accepts_any_status = TRUE,
+    .cancellable = cancellable,
+    .kill_wait_ms = KILL_WAIT_MS,
+    .tick = call->interval_ms == 0 ? report_progress_cb : NULL,
+    .tick_data = &action,
+    .tick_ms = REPORT_INTERVAL_MS,
   };
+  g_auto(ClusterRunResult) result = { 0 };
   g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, &error);
   g_autofree char *line = NULL;
-  g_autofree char *errors = NULL;
   OcfExit code = OCF_ERR_GENERIC;
-  int status;
 
-  *reason = NULL;
-  if (process == NULL)
-    {
-      *reason = g_file_test (argv[0], G_FILE_TEST_EXISTS) ? g_strdup (error->message) : ocf_identity_describe_absence (call->identity);
-      return get_start_exit (error);
-    }
-  if (!wait_for_agent (resource, call, process, cancellable, reason))
-    {
-      cluster_process_signal_group (process, SIGKILL);
-      cluster_process_wait (process, 1000, NULL, NULL);
-      return OCF_TIMED_OUT;
-    }
-  errors = cluster_process_dup_output (process, 2);
-  status = cluster_process_get_wait_status (process);
-  line = ocf_action_get_reason (errors);
-  *reason = cluster_process_quote (process, line);
-  if (WIFEXITED (status))
-    code = call->identity->is_lsb ? ocf_lsb_translate (call->action, WEXITSTATUS (status)) : (OcfExit) WEXITSTATUS (status);
+  if (!cluster_run (&run, call->timeout_ms, &result, &error))
+    return explain_failure (call, &result, error, reason);
+  line = ocf_action_get_reason (result.errors);
+  *reason = cluster_resource_quote (resource, line, CLUSTER_QUOTE_BYTES);
+  if (result.exit_code >= 0)
+    code = call->identity->is_lsb ? ocf_lsb_translate (call->action, result.exit_code) : (OcfExit) result.exit_code;
   if (code != OCF_SUCCESS && call->interval_ms == 0 && !((code == OCF_NOT_RUNNING || code == OCF_RUNNING_PROMOTED) && g_str_equal (call->action, "monitor")))
-    log_errors (resource, call, errors);
+    log_errors (resource, call, result.errors);
   return code;
 }
 

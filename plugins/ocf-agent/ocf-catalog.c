@@ -8,7 +8,6 @@
 #include "cluster-error.h"
 #include "ocf-catalog.h"
 #include "ocf-lsb.h"
-#include "ocf-program.h"
 
 #define METADATA_LIMIT_MS 10000
 
@@ -30,9 +29,7 @@ static GHashTable *entries; /* path -> Entry */
 /**
  * ocf_catalog_execute:
  * @call: a call that has nothing to do with a resource: `meta-data`, `validate-all`
- * @exit_code: (out): how it ended
- * @output: (out): what it printed
- * @errors: (out): what it printed to standard error
+ * @result: (out): how it ended, and what it printed
  * @error: %CLUSTER_ERROR_NOT_FOUND, %CLUSTER_ERROR_TIMED_OUT, %CLUSTER_ERROR_FAILED
  *
  * Runs an agent to its end, at most @call's time.
@@ -40,32 +37,26 @@ static GHashTable *entries; /* path -> Entry */
  * Returns: whether it ended by itself
  */
 gboolean
-ocf_catalog_execute (const OcfCall  *call,
-                     int            *exit_code,
-                     char          **output,
-                     char          **errors,
-                     GError        **error)
+ocf_catalog_execute (const OcfCall     *call,
+                     ClusterRunResult  *result,
+                     GError           **error)
 {
-  g_autoptr(GSubprocessLauncher) launcher = NULL;
-  g_autoptr(GSubprocess) process = NULL;
   g_auto(GStrv) environment = ocf_environment_build (call);
+  const ClusterRun run = { .argv = CLUSTER_ARGV (call->identity->path, call->action), .environment = (const char *const *) environment,
+                           .output = CLUSTER_RUN_OUTPUT_BYTES };
   g_autoptr(GError) problem = NULL;
   gboolean is_late;
 
-  launcher = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE);
-  g_subprocess_launcher_set_environ (launcher, environment);
-  process = g_subprocess_launcher_spawn (launcher, &problem, call->identity->path, call->action, NULL);
-  if (process == NULL)
+  cluster_run (&run, call->timeout_ms, result, &problem);
+  if (result->exit_code >= 0)
+    return TRUE;
+  if (!result->has_started)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("cannot run agent '%s' on this node: %s; install the agent"), call->identity->text,
                    problem->message);
       return FALSE;
     }
-  if (ocf_program_wait (process, call->timeout_ms, output, errors, &is_late))
-    {
-      *exit_code = g_subprocess_get_exit_status (process);
-      return TRUE;
-    }
+  is_late = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT);
   g_set_error (error, CLUSTER_ERROR, is_late ? CLUSTER_ERROR_TIMED_OUT : CLUSTER_ERROR_FAILED,
                is_late ? _("agent '%s' timed out after %u ms") : _("agent '%s' crashed within %u ms"), call->identity->text,
                call->timeout_ms);
@@ -77,15 +68,13 @@ load (const OcfIdentity  *identity,
       GError            **error)
 {
   const OcfCall call = { .identity = identity, .action = "meta-data", .timeout_ms = METADATA_LIMIT_MS };
-  g_autofree char *output = NULL;
-  g_autofree char *errors = NULL;
-  int exit_code;
+  g_auto(ClusterRunResult) result = { 0 };
 
   if (identity->is_lsb)
     return ocf_lsb_describe (error);
-  if (!ocf_catalog_execute (&call, &exit_code, &output, &errors, error))
+  if (!ocf_catalog_execute (&call, &result, error))
     return NULL;
-  return ocf_metadata_parse (output, error);
+  return ocf_metadata_parse (result.output, error);
 }
 
 static void

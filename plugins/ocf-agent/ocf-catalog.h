@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cluster-run.h"
 #include "ocf-environment.h"
 #include "ocf-metadata.h"
 
@@ -13,9 +14,7 @@ OcfMetadata *ocf_catalog_get_since (const OcfIdentity  *identity,
                                     GError            **error);
 OcfMetadata *ocf_catalog_peek    (const OcfIdentity  *identity);
 gboolean     ocf_catalog_execute (const OcfCall      *call,
-                                  int                *exit_code,
-                                  char              **output,
-                                  char              **errors,
+                                  ClusterRunResult   *result,
                                   GError            **error);
 
 G_END_DECLS

@@ -273,21 +273,19 @@ ask_agent (GVariantBuilder   *problems,
     .timeout_ms = VALIDATE_LIMIT_MS,
     .depth = depth,
   };
-  g_autofree char *output = NULL;
-  g_autofree char *errors = NULL;
+  g_auto(ClusterRunResult) result = { 0 };
   g_autofree char *reason = NULL;
   g_autoptr(GError) error = NULL;
-  int exit_code;
 
-  if (!ocf_catalog_execute (&call, &exit_code, &output, &errors, &error))
+  if (!ocf_catalog_execute (&call, &result, &error))
     {
       report (problems, "Agent", "%s", error->message);
       return;
     }
-  if (exit_code == OCF_SUCCESS || exit_code == OCF_ERR_UNIMPLEMENTED)
+  if (result.exit_code == OCF_SUCCESS || result.exit_code == OCF_ERR_UNIMPLEMENTED)
     return;
-  reason = ocf_action_get_reason (errors);
-  report (problems, "Parameters", _("the agent's validation failed: %s%s%s"), ocf_action_describe ((OcfExit) exit_code), *reason != '\0' ? ": " : "", reason);
+  reason = ocf_action_get_reason (result.errors);
+  report (problems, "Parameters", _("the agent's validation failed: %s%s%s"), ocf_action_describe ((OcfExit) result.exit_code), *reason != '\0' ? ": " : "", reason);
 }
 
 /* A caller that knows the resource's group says whether the resource can be promoted there. */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster-error.h"
 #include "ocf-engine.h"
 #include "ocf-program.h"
 #include "ocf-storage.h"
@@ -36,7 +37,7 @@ ocf_engine_inspect (const char *engine, const char *kind, const char *name, GErr
   g_autoptr (JsonNode) root = text != NULL ? json_from_string (text, &problem) : NULL;
   g_autoptr (GList) objects = ocf_engine_list (root, "");
 
-  if (problem != NULL && !g_error_matches (problem, G_SPAWN_ERROR, G_SPAWN_ERROR_NOENT)
+  if (problem != NULL && !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND)
       && !g_regex_match_simple ("no such (container|image|object|volume)|image not known", problem->message,
                                 G_REGEX_CASELESS, 0))
     g_propagate_error (error, g_steal_pointer (&problem));

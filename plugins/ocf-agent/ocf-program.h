@@ -5,7 +5,6 @@
 
 G_BEGIN_DECLS
 
-gboolean ocf_program_wait (GSubprocess *process, guint timeout_ms, char **output, char **errors, gboolean *is_late);
 char *ocf_program_ask (const char *const *argv, guint timeout_ms, GError **error);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-error.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
 #include "ocf-control.h"
@@ -58,7 +59,7 @@ check_image (ClusterReview *review, const char *engine, GVariant *parameters)
     return;
   if (id != NULL)
     cluster_review_add_fact (review, name, g_strstrip (id));
-  else if (g_error_matches (error, G_SPAWN_ERROR, G_SPAWN_ERROR_NOENT))
+  else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     cluster_review_add_obstacle (review, _ ("%s is not installed"), engine);
   else if (strstr (error->message, "image not known") == NULL && strstr (error->message, "No such image") == NULL)
     cluster_review_set_unknown (review, error->message);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "disk-persist.h"
 #include "disk-reservation.h"
 #include "disk-tool.h"
@@ -76,10 +77,10 @@ disk_reservation_free (DiskReservation *self)
 }
 
 static DiskPersistStatus
-get_status (DiskReservation      *self,
-            const DiskToolResult *result)
+get_status (DiskReservation        *self,
+            const ClusterRunResult *result)
 {
-  return disk_persist_get_status (self->topology.is_multipath, result->code);
+  return disk_persist_get_status (self->topology.is_multipath, result->exit_code);
 }
 
 /* Runs the program on the whole disk. After a transient error, as during a controller failover, it is repeated for @patience_ms.
@@ -88,10 +89,11 @@ static gboolean
 command (DiskReservation    *self,
          const char *const  *arguments,
          guint               patience_ms,
-         DiskToolResult     *result,
+         ClusterRunResult   *result,
          GError            **error)
 {
   const char *argv[12] = { self->program };
+  const ClusterRun run = { .argv = argv, .resource = self->resource, .quote = CLUSTER_RUN_QUOTE_LAST_LINE, .accepts_any_status = TRUE };
   gint64 deadline = g_get_monotonic_time () + patience_ms * G_TIME_SPAN_MILLISECOND;
   guint pause = FIRST_PAUSE_MS;
   guint n = 1;
@@ -103,11 +105,11 @@ command (DiskReservation    *self,
   argv[n] = self->topology.disk;
   for (guint attempt = 1; ; attempt++)
     {
-      if (!disk_tool_try (self->resource, argv, self->timeout_ms, NULL, result, error))
+      if (!cluster_run (&run, self->timeout_ms, result, error))
         return FALSE;
       if (get_status (self, result) != DISK_PERSIST_TRANSIENT || (attempt >= ATTEMPTS_MIN && g_get_monotonic_time () >= deadline))
         return TRUE;
-      disk_tool_result_clear (result);
+      cluster_run_result_clear (result);
       disk_tool_pause (pause, NULL);
       if (attempt >= ATTEMPTS_MIN)
         pause = MIN (2 * pause, LAST_PAUSE_MS);
@@ -120,7 +122,7 @@ command_or_fail (DiskReservation    *self,
                  char              **output,
                  GError            **error)
 {
-  g_auto(DiskToolResult) result = { 0 };
+  g_auto(ClusterRunResult) result = { 0 };
 
   if (!command (self, arguments, self->timeout_ms, &result, error))
     return FALSE;
@@ -130,9 +132,9 @@ command_or_fail (DiskReservation    *self,
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
                  _("multipathd does not accept the reservation key, so '%s' cannot be reserved; add 'reservation_key file' to the defaults in "
                    "/etc/multipath.conf, then run: multipathd reconfigure"), self->device);
-  else if (result.code != 0)
+  else if (result.exit_code != 0)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' rejected a persistent reservation command (%s, exit code %d): %s"),
-                 self->device, self->program, result.code, result.reason);
+                 self->device, self->program, result.exit_code, result.reason);
   else
     {
       if (output != NULL)
@@ -156,18 +158,18 @@ disk_reservation_is_supported (DiskReservation  *self,
                                GError          **error)
 {
   const char *arguments[] = { "--in", "--read-keys", NULL };
-  g_auto(DiskToolResult) result = { 0 };
+  g_auto(ClusterRunResult) result = { 0 };
 
   *is_supported = FALSE;
   if (self->topology.disk == NULL || !self->topology.is_scsi)
     return TRUE;
   if (!command (self, arguments, self->timeout_ms, &result, error))
     return FALSE;
-  *is_supported = result.code == 0;
-  if (result.code == 0 || get_status (self, &result) == DISK_PERSIST_UNSUPPORTED)
+  *is_supported = result.exit_code == 0;
+  if (result.exit_code == 0 || get_status (self, &result) == DISK_PERSIST_UNSUPPORTED)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot determine whether '%s' supports persistent reservations (%s, exit code %d): %s"), self->device,
-               self->program, result.code, result.reason);
+               self->program, result.exit_code, result.reason);
   return FALSE;
 }
 
@@ -256,11 +258,11 @@ disk_reservation_register (DiskReservation  *self,
   g_autofree char *own = g_strdup_printf ("--param-sark=%" PRIx64, self->key);
   const char *arguments[] = { "--out", "--register-ignore", own, NULL };
   const char *persistent[] = { "--out", "--register-ignore", own, "--param-aptpl", NULL };
-  g_auto(DiskToolResult) result = { 0 };
+  g_auto(ClusterRunResult) result = { 0 };
 
   if (!command (self, persistent, 0, &result, error))
     return FALSE;
-  if (result.code == 0)
+  if (result.exit_code == 0)
     return TRUE;
   if (!command_or_fail (self, arguments, NULL, error))
     return FALSE;

@@ -2,54 +2,10 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 #include <string.h>
-#include <sys/wait.h>
 
-#include "cluster-error.h"
-#include "cluster-process-quote.h"
+#include "cluster-run.h"
 #include "disk-tool.h"
-
-/**
- * disk_tool_try:
- * @resource: a resource
- * @argv: a program and its arguments
- * @timeout_ms: how long it may take
- * @cancellable: (nullable): ends it early
- * @result: (out): how it ended; cleared by the caller also after an error
- * @error: %CLUSTER_ERROR_NOT_FOUND: there is no such program; or it did not end in time
- *
- * One that does not end in time is killed, and not waited for: it may be waiting for the disk.
- *
- * Returns: whether it ran to its end
- */
-gboolean
-disk_tool_try (ClusterResource    *resource,
-               const char *const  *argv,
-               guint               timeout_ms,
-               GCancellable       *cancellable,
-               DiskToolResult     *result,
-               GError            **error)
-{
-  const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, error);
-  int status;
-
-  *result = (DiskToolResult) { .code = -1 };
-  if (process == NULL)
-    return FALSE;
-  if (!cluster_process_wait (process, timeout_ms, cancellable, error))
-    {
-      cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, "%s: ", argv[0]);
-      return FALSE;
-    }
-  status = cluster_process_get_wait_status (process);
-  result->code = WIFEXITED (status) ? WEXITSTATUS (status) : -1;
-  result->output = cluster_process_dup_output (process, 1);
-  result->reason = cluster_process_quote_last_error (process);
-  return TRUE;
-}
 
 /**
  * disk_tool_run:
@@ -70,17 +26,13 @@ disk_tool_run (ClusterResource    *resource,
                char              **output,
                GError            **error)
 {
-  g_auto(DiskToolResult) result = { 0 };
+  const ClusterRun run = { .argv = argv, .resource = resource, .quote = CLUSTER_RUN_QUOTE_LAST_LINE, .cancellable = cancellable };
+  g_autofree char *printed = cluster_run_for_output (&run, timeout_ms, error);
 
-  if (!disk_tool_try (resource, argv, timeout_ms, cancellable, &result, error))
+  if (printed == NULL)
     return FALSE;
-  if (result.code != 0)
-    {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s failed with exit code %d: %s"), argv[0], result.code, result.reason);
-      return FALSE;
-    }
   if (output != NULL)
-    *output = g_strstrip (g_steal_pointer (&result.output));
+    *output = g_strstrip (g_steal_pointer (&printed));
   return TRUE;
 }
 
@@ -130,17 +82,4 @@ disk_tool_pause (guint         milliseconds,
     }
   g_poll (&fd, 1, (int) milliseconds);
   g_cancellable_release_fd (cancellable);
-}
-
-/**
- * disk_tool_result_clear:
- * @result: a result
- *
- * Frees what it points to.
- */
-void
-disk_tool_result_clear (DiskToolResult *result)
-{
-  g_clear_pointer (&result->output, g_free);
-  g_clear_pointer (&result->reason, g_free);
 }

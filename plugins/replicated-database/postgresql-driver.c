@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
+#include "cluster-run.h"
 #include "postgresql-access.h"
 #include "postgresql-admission.h"
 #include "postgresql-archive.h"
@@ -122,12 +123,13 @@ postgresql_start (ReplicaServer *server, GError **error)
 static void
 postgresql_forward_log (ReplicaServer *server)
 {
-  ClusterProcessOptions options = { .argv = REPLICA_ARGV ("sh", "-c", LOG_TAIL_SCRIPT, server->directory),
-                                    .user = server->user };
-  g_autoptr (ClusterProcess) process = cluster_process_spawn (server->resource, &options, NULL);
+  const ClusterRun run = { .argv = REPLICA_ARGV ("sh", "-c", LOG_TAIL_SCRIPT, server->directory),
+                           .resource = server->resource,
+                           .user = server->user,
+                           .output = CLUSTER_RUN_OUTPUT_JOURNAL,
+                           .cancellable = server->ending };
 
-  if (process != NULL && !cluster_process_wait (process, LOG_TAIL_MS, server->ending, NULL))
-    cluster_process_signal_group (process, SIGKILL);
+  cluster_run (&run, LOG_TAIL_MS, NULL, NULL);
 }
 
 static void

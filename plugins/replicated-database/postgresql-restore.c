@@ -2,9 +2,9 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "postgresql-restore.h"
 #include "postgresql-segment.h"
 #include "postgresql-settings.h"
@@ -109,20 +109,18 @@ fetch (PostgresqlServer *self, const char *command, const char *name, guint64 si
   g_autofree char *log = g_build_filename (server->directory, "pg_wal", NULL);
   g_autofree char *expanded = postgresql_segment_expand_command (command, name, TEMPORARY_PATH);
   g_autofree char *bytes = g_strdup_printf ("%" G_GUINT64_FORMAT, size);
-  ClusterProcessOptions options = { .argv = REPLICA_ARGV ("sh", "-c", FETCH_SCRIPT, expanded, name, bytes),
-                                    .user = server->user,
-                                    .directory = server->directory,
-                                    .environment = (const char *const *) self->environment };
-  g_autoptr (ClusterProcess) process = NULL;
+  const ClusterRun run = { .argv = REPLICA_ARGV ("sh", "-c", FETCH_SCRIPT, expanded, name, bytes),
+                           .resource = server->resource,
+                           .starts_daemon = TRUE, /* such as the prefetcher of pgBackRest */
+                           .directory = server->directory,
+                           .environment = (const char *const *) self->environment,
+                           .user = server->user,
+                           .output = CLUSTER_RUN_OUTPUT_JOURNAL,
+                           .cancellable = server->ending,
+                           .kill_wait_ms = REPLICA_LOCAL_TIMEOUT_MS };
 
-  if (replica_storage_get_free_bytes (log) >= RESERVE_SEGMENTS * size)
-    process = cluster_process_spawn (server->resource, &options, NULL);
-  if (process != NULL && !cluster_process_wait (process, get_patience_ms (self), server->ending, NULL))
-    {
-      cluster_process_signal_group (process, SIGKILL);
-      cluster_process_wait (process, REPLICA_LOCAL_TIMEOUT_MS, NULL, NULL);
-    }
-  else if (process != NULL && cluster_process_get_wait_status (process) == 0)
+  if (replica_storage_get_free_bytes (log) >= RESERVE_SEGMENTS * size
+      && cluster_run (&run, get_patience_ms (self), NULL, NULL))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                _ ("The primary no longer has the WAL segment %s, and it could not be restored from the archive"), name);

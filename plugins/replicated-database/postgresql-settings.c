@@ -5,11 +5,14 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "postgresql-files.h"
 #include "postgresql-settings.h"
 #include "postgresql-tls.h"
 #include "replica-file.h"
 #include "site-network.h"
+
+#define ASK_LIMIT_MS 60000
 
 typedef enum
 {
@@ -79,16 +82,13 @@ check_entry (const char *name, const char *value, GError **error)
   return FALSE;
 }
 
-/* `postgres -C` parses the settings and exits. The monitor may reap the child, so only its output counts. */
+/* `postgres -C` parses the settings and exits. */
 static gboolean
 ask_server (GVariant *settings, guint version, GError **error)
 {
   g_autofree char *program = g_strdup_printf ("/usr/lib/postgresql/%u/bin/postgres", version);
-  g_autoptr (GSubprocessLauncher) launcher =
-    g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE);
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
-  g_autoptr (GSubprocess) process = NULL;
-  g_autofree char *output = NULL, *errors = NULL;
+  g_auto (ClusterRunResult) result = { 0 };
   g_auto (GStrv) argv = NULL;
   const char *name, *value, *cause;
   GVariantIter iter;
@@ -102,13 +102,13 @@ ask_server (GVariant *settings, guint version, GError **error)
       g_strv_builder_add_many (builder, "-c", option, NULL);
     }
   argv = g_strv_builder_end (builder);
-  g_subprocess_launcher_set_cwd (launcher, "/");
-  process = g_subprocess_launcher_spawnv (launcher, (const char *const *) argv, error);
-  if (process == NULL || !g_subprocess_communicate_utf8 (process, NULL, NULL, &output, &errors, error))
+  if (!cluster_run (&(ClusterRun){ .argv = (const char *const *) argv, .name = program, .accepts_any_status = TRUE },
+                    ASK_LIMIT_MS, &result, error))
     return FALSE;
-  if (*output != '\0')
+  if (result.status == 0)
     return TRUE;
-  cause = strstr (errors, ":  ") != NULL ? strstr (errors, ":  ") + 3 : errors;
+  cause = strstr (result.errors, ":  ");
+  cause = cause != NULL ? cause + 3 : result.errors;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, "%.*s", (int) strcspn (cause, "\n"), cause);
   return FALSE;
 }

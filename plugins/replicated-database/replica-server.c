@@ -14,11 +14,11 @@
 #include "cluster-error.h"
 #include "cluster-process-quote.h"
 #include "cluster-resource-health.h"
+#include "cluster-run.h"
 #include "replica-server.h"
 
 #define STATE_DIRECTORY "/var/lib/cluster-replicated"
 #define STATUS_MAX 1000
-#define COPY_PROGRESS_MS 1000
 
 static gboolean
 find_user (ReplicaServer *server, GError **error)
@@ -48,18 +48,13 @@ make_directory (ReplicaServer *server, const char *parent, const char *name, cha
   return FALSE;
 }
 
-/* A program that is interrupted must not go on writing. */
-static gboolean
-await_exit (ReplicaServer *server, ClusterProcess *process, GError **error)
+static void
+show_progress_cb (int pid, guint waited_ms, gpointer data)
 {
-  while (server->copy_source != NULL && !cluster_process_wait (process, COPY_PROGRESS_MS, server->ending, NULL)
-         && !g_cancellable_is_cancelled (server->ending))
+  ReplicaServer *server = data;
+
+  if (server->copy_source != NULL)
     replica_server_show_copy (server, server->driver->measure_copy (server));
-  if (cluster_process_wait (process, G_MAXUINT, server->ending, error))
-    return TRUE;
-  cluster_process_signal_group (process, SIGKILL);
-  cluster_process_wait (process, REPLICA_LOCAL_TIMEOUT_MS, NULL, NULL);
-  return FALSE;
 }
 
 ReplicaServer *
@@ -226,19 +221,25 @@ replica_server_report (ReplicaServer *server, const char *progress)
 char *
 replica_server_run (ReplicaServer *server, const char *user, const char *const *argv, const char *input, GError **error)
 {
-  ClusterProcessOptions options = { .argv = argv, .user = user, .input = input, .capture = TRUE };
-  g_autoptr (ClusterProcess) process = NULL;
-  g_autofree char *errors = NULL;
+  /* A program that is interrupted must not go on writing. */
+  const ClusterRun run = { .argv = argv,
+                           .resource = server->resource,
+                           .user = user,
+                           .input = input,
+                           .output = CLUSTER_RUN_OUTPUT_TAIL,
+                           .accepts_any_status = TRUE,
+                           .cancellable = server->ending,
+                           .kill_wait_ms = REPLICA_LOCAL_TIMEOUT_MS,
+                           .tick = show_progress_cb,
+                           .tick_data = server };
+  g_auto (ClusterRunResult) result = { 0 };
+  const char *errors;
 
-  if (g_cancellable_set_error_if_cancelled (server->ending, error))
+  if (!cluster_run (&run, CLUSTER_RUN_UNTIL_CANCELLED, &result, error))
     return NULL;
-  process = cluster_process_spawn (server->resource, &options, error);
-  if (process == NULL || !await_exit (server, process, error))
-    return NULL;
-  if (cluster_process_get_wait_status (process) == 0)
-    return cluster_process_dup_output (process, 1);
-  errors = cluster_process_dup_output (process, 2);
-  g_strdelimit (g_strstrip (errors), "\n", ' ');
+  if (result.status == 0)
+    return g_steal_pointer (&result.output);
+  errors = g_strdelimit (g_strstrip (result.errors), "\n", ' ');
   /* The programs of a script name themselves. */
   if (g_str_equal (argv[0], "sh") && *errors != '\0')
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, errors);

@@ -8,6 +8,7 @@
 
 #include "cluster-error.h"
 #include "cluster-proc-stat.h"
+#include "cluster-run.h"
 #include "replica-file.h"
 #include "replica-stray.h"
 
@@ -80,12 +81,13 @@ await_exit (ReplicaServer *server, gint64 deadline, GCancellable *cancellable)
 static void
 stop_unit (ReplicaServer *server, guint timeout_ms, GCancellable *cancellable)
 {
-  ClusterProcessOptions options = { .argv = REPLICA_ARGV ("systemctl", "stop", "--", server->unit) };
-  g_autoptr (ClusterProcess) process =
-    server->unit != NULL ? cluster_process_spawn (server->resource, &options, NULL) : NULL;
+  const ClusterRun run = { .argv = REPLICA_ARGV ("systemctl", "stop", "--", server->unit),
+                           .resource = server->resource,
+                           .output = CLUSTER_RUN_OUTPUT_JOURNAL,
+                           .cancellable = cancellable };
 
-  if (process != NULL)
-    cluster_process_wait (process, timeout_ms, cancellable, NULL);
+  if (server->unit != NULL)
+    cluster_run (&run, timeout_ms, NULL, NULL);
 }
 
 gboolean

@@ -11,6 +11,7 @@
 #include "cluster-process-cgroup.h"
 #include "cluster-process-prepare.h"
 #include "cluster-resource-health.h"
+#include "cluster-run.h"
 #include "replica-file.h"
 #include "site-confinement.h"
 #include "site-filter.h"
@@ -18,6 +19,7 @@
 #include "site-sandbox.h"
 #include "site-units.h"
 
+#define SHOW_LIMIT_MS 300000
 #define UNIT_DIRECTORY "/run/systemd/system/"
 #define POLL_MS 1
 #define LISTEN_WAIT (30 * G_TIME_SPAN_SECOND)
@@ -46,18 +48,18 @@ has_limits (const char *slice)
   return is_found;
 }
 
-/* The monitor may reap the child, so only its output counts. */
 static SiteSandbox *
 read_service (const char *unit, const char *user, GError **error)
 {
-  g_autoptr (GSubprocess) process = g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE, error, "systemctl", "show",
-                                                      "--property=FragmentPath,DropInPaths,Slice", "--", unit, NULL);
-  g_autofree char *output = NULL, *fragment = NULL, *drop_ins = NULL, *slice = NULL;
+  const char *const *argv = REPLICA_ARGV ("systemctl", "show", "--property=FragmentPath,DropInPaths,Slice", "--", unit);
+  g_autofree char *output =
+    cluster_run_for_output (&(ClusterRun){ .argv = argv, .accepts_any_status = TRUE }, SHOW_LIMIT_MS, error);
+  g_autofree char *fragment = NULL, *drop_ins = NULL, *slice = NULL;
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_auto (GStrv) others = NULL, files = NULL;
   SiteSandbox *sandbox;
 
-  if (process == NULL || !g_subprocess_communicate_utf8 (process, NULL, NULL, &output, NULL, error))
+  if (output == NULL)
     return NULL;
   if (strstr (output, "FragmentPath=") == NULL)
     {
@@ -205,12 +207,10 @@ write_file (const char *path, const char *text, int mode, GError **error)
 static void
 kill_unit (ReplicaServer *server, const char *name)
 {
-  ClusterProcessOptions options = { .argv = REPLICA_ARGV ("systemctl", "kill", "--signal=KILL", "--", name),
-                                    .capture = TRUE };
-  g_autoptr (ClusterProcess) process = cluster_process_spawn (server->resource, &options, NULL);
+  const ClusterRun run = { .argv = REPLICA_ARGV ("systemctl", "kill", "--signal=KILL", "--", name),
+                           .resource = server->resource };
 
-  if (process != NULL)
-    cluster_process_wait (process, REPLICA_LOCAL_TIMEOUT_MS, NULL, NULL);
+  cluster_run (&run, REPLICA_LOCAL_TIMEOUT_MS, NULL, NULL);
 }
 
 /* systemd forgets a unit that has stopped, and reads the file at the next start. The input and the environment may have

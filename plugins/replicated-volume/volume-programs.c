@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "volume-programs.h"
 #include "volume-tool.h"
 
@@ -18,9 +18,9 @@ run_drbdmeta (const VolumeDrbd *drbd, const VolumeBacking *backing, const char *
 {
   g_autofree char *minor = g_strdup_printf ("%u", drbd->minor);
 
-  return mount_query_run (
-    MOUNT_ARGV ("drbdmeta", "--force", minor, "v08", backing->metadata_path, "flex-external", command), TIMEOUT_MS,
-    NULL, error);
+  return cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("drbdmeta", "--force", minor, "v08", backing->metadata_path,
+                                                           "flex-external", command) },
+                      TIMEOUT_MS, NULL, error);
 }
 
 static gboolean
@@ -33,7 +33,7 @@ load_module (const VolumeDrbd *drbd, GError **error)
                         _ ("Another DRBD resource has the minor number %u. Set the property Port to a free one"),
                         drbd->minor);
   return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
-         || mount_query_run (MOUNT_ARGV ("modprobe", "drbd"), TIMEOUT_MS, NULL, error);
+         || cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("modprobe", "drbd") }, TIMEOUT_MS, NULL, error);
 }
 
 static gboolean

@@ -5,12 +5,15 @@
 #include <netlink/route/link.h>
 #include <string.h>
 
+#include "cluster-run.h"
 #include "vm-check.h"
 
 /* The kernel does not know which ports belong to a bridge of Open vSwitch, so this asks ovs-vsctl(8). */
 
 /* All guests of a node share one answer. */
 #define FRESH_US (4 * G_TIME_SPAN_SECOND)
+/* ovs-vsctl itself gives up after 2 s. */
+#define RUN_LIMIT_MS 10000
 #define LIST_INTERFACES "--format=csv --data=bare --no-headings --columns=name,type,link_state,options list Interface"
 
 enum
@@ -31,21 +34,16 @@ typedef struct
 static GMutex lock;
 static GHashTable *answers; /* command -> Answer */
 
-/* Returns: (nullable): the output. Blocks for at most 2 s */
+/* Returns: (nullable): the output */
 static char *
 run (const char *command)
 {
-  g_autoptr (GSubprocess) process = NULL;
-  g_autofree char *output = NULL;
   g_auto (GStrv) argv = NULL;
+  char *output = NULL;
 
   if (g_shell_parse_argv (command, NULL, &argv, NULL))
-    process = g_subprocess_newv ((const char *const *) argv,
-                                 G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_SILENCE, NULL);
-  if (process == NULL || !g_subprocess_communicate_utf8 (process, NULL, NULL, &output, NULL, NULL)
-      || !g_subprocess_get_successful (process))
-    return NULL;
-  return g_strchomp (g_steal_pointer (&output));
+    output = cluster_run_for_output (&(ClusterRun){ .argv = (const char *const *) argv }, RUN_LIMIT_MS, NULL);
+  return output != NULL ? g_strchomp (output) : NULL;
 }
 
 /* The switch keeps forwarding while its database is down, so the last answer then stays valid. Returns: its lines */

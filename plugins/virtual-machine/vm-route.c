@@ -4,11 +4,10 @@
 #include <glib/gi18n-lib.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
-#include <signal.h>
 #include <string.h>
 
-#include "cluster-command.h"
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "vm-migration.h"
 
 /* How a migration reaches its target. All guests of a monitor share the results of the tests. */
@@ -49,17 +48,21 @@ static gboolean
 test_login (ClusterResource *resource, const char *uri, GError **error)
 {
   g_autofree char *virsh = g_find_program_in_path ("virsh"), *shown = g_strndup (uri, strcspn (uri, "?"));
-  const char *const argv[] = { virsh, "--connect", uri, "hostname", NULL }, *const environment[] = { "SSH_AUTH_SOCK=",
-                                                                                                     NULL };
-  ClusterProcessOptions options = { .argv = argv, .environment = environment, .capture = TRUE };
-  g_autoptr (ClusterProcess) process = virsh != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
+  const ClusterRun run = { .argv = CLUSTER_ARGV (virsh, "--connect", uri, "hostname"),
+                           .name = shown,
+                           .resource = resource,
+                           .environment = CLUSTER_ARGV ("SSH_AUTH_SOCK="),
+                           .quote = CLUSTER_RUN_QUOTE_LAST_LINE };
+  g_auto (ClusterRunResult) result = { 0 };
+  g_autoptr (GError) problem = NULL;
 
-  if (process == NULL)
+  if (virsh == NULL || cluster_run (&run, TIMEOUT_S * 1000, &result, &problem) || !result.has_started)
     return TRUE;
-  if (cluster_process_wait (process, TIMEOUT_S * 1000, NULL, NULL))
-    return cluster_command_finish (process, shown, TIMEOUT_S * 1000, NULL, error);
-  cluster_process_signal_group (process, SIGKILL);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _ ("%s has not answered within %d s"), shown, TIMEOUT_S);
+  if (result.has_ended)
+    g_propagate_error (error, g_steal_pointer (&problem));
+  else
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _ ("%s has not answered within %d s"), shown,
+                 TIMEOUT_S);
   return FALSE;
 }
 

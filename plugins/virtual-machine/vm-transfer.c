@@ -4,9 +4,11 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "vm-migration.h"
 #include "vm-xml.h"
 
+#define JOURNAL_LIMIT_MS 30000
 #define JOB_DISKS "/domain/devices/disk[source]/target/@dev"
 #define WAIT_MS 20
 #define SAMPLE_US 500000
@@ -94,14 +96,14 @@ add_logged_cause (GError *error, gint64 began)
 {
   g_autofree char *since =
     g_strdup_printf ("--since=@%" G_GINT64_FORMAT ".%06d", began / G_USEC_PER_SEC, (int) (began % G_USEC_PER_SEC));
-  g_autoptr (GSubprocess) journal =
-    g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, "journalctl", "--quiet", "--unit=libvirtd",
-                      "--unit=virtqemud", "--priority=err", "--output=cat", "--lines=4", since, NULL);
-  g_autofree char *logged = NULL, *message = NULL;
+  const char *const *argv = CLUSTER_ARGV ("journalctl", "--quiet", "--unit=libvirtd", "--unit=virtqemud",
+                                          "--priority=err", "--output=cat", "--lines=4", since);
+  g_autofree char *logged = cluster_run_for_output (&(ClusterRun){ .argv = argv }, JOURNAL_LIMIT_MS, NULL),
+                  *message = NULL;
   g_autoptr (GString) causes = g_string_new (NULL);
   g_auto (GStrv) lines = NULL;
 
-  if (journal == NULL || !g_subprocess_communicate_utf8 (journal, NULL, NULL, &logged, NULL, NULL))
+  if (logged == NULL)
     return;
   /* Other calls may have logged errors meanwhile, so any of the lines can be the cause. */
   lines = g_strsplit (logged, "\n", -1);

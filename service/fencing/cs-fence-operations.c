@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cluster-fence-agents.h"
+#include "cluster-run.h"
 #include "cs-fence-agent.h"
 #include "cs-fence-device.h"
 #include "cs-fence-operations.h"
@@ -17,6 +18,7 @@
 /* What cluster-fence does with a fence agent. */
 
 #define METADATA_MS 20000
+#define DETECT_LIMIT_MS 60000
 #define TRIES 3
 /* What the library of fence-agents prints when it has done nothing. */
 #define ALREADY_OFF "Success: Already OFF"
@@ -326,10 +328,18 @@ static GVariant *
 check_sbd (Request *self, GError **error)
 {
   CsSbdHost host = { "/proc", "/sys/class/watchdog", self->places->agents };
+  const ClusterRun detection = { .argv = CLUSTER_ARGV ("systemd-detect-virt", "--quiet", "--vm") };
+  g_auto(ClusterRunResult) result = { 0 };
+  g_autoptr(GError) problem = NULL;
   gboolean is_weak;
-  int status;
 
-  host.is_virtual = g_spawn_command_line_sync ("systemd-detect-virt --quiet --vm", NULL, NULL, &status, NULL) && status == 0;
+  host.is_virtual = cluster_run (&detection, DETECT_LIMIT_MS, &result, &problem);
+  /* Without an answer, the watchdog of a virtual machine must not count as strong. */
+  if (result.has_started && !result.has_ended)
+    {
+      g_propagate_error (error, g_steal_pointer (&problem));
+      return NULL;
+    }
   return cs_sbd_daemon_check (&host, self->parameters, self->plug, &is_weak, error) ? g_variant_new_parsed ("{'weak': <%b>}", is_weak) : NULL;
 }
 

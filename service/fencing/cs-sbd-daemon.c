@@ -7,10 +7,14 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "cs-sbd-daemon.h"
 
 /* Inspects the sbd daemon of this node. It has no interface for that, but its processes show their roles in their
  * titles: the inquisitor holds the watchdog, and one watcher reads the node's slot on each disk. */
+
+/* sbd itself waits 3 s for each read of the disk, and a list reads 255 slots. */
+#define SBD_LIMIT_MS 900000
 
 #define INQUISITOR "sbd: inquisitor"
 #define WATCHER "sbd: watcher: "
@@ -93,16 +97,14 @@ inspect_process (Daemon *self, const char *process)
     }
 }
 
-/* sbd limits the time that it waits for the disk. Returns: (nullable): its output */
+/* Returns: (nullable): its output */
 static char *
 run_sbd (Daemon *self, const char *disk, const char *verb)
 {
   g_autofree char *program = g_build_filename (self->host->programs, "sbd", NULL);
-  const char *arguments[] = { program, "-d", disk, verb, NULL };
-  char *output = NULL;
+  const ClusterRun run = { .argv = CLUSTER_ARGV (program, "-d", disk, verb), .accepts_any_status = TRUE };
 
-  g_spawn_sync ("/", (char **) arguments, NULL, G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &output, NULL, NULL, NULL);
-  return output;
+  return cluster_run_for_output (&run, SBD_LIMIT_MS, NULL);
 }
 
 static gboolean

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Fence agents, as they are.
-fencing_deps = [cluster_secret_dep, model_dep, gio_dep, gio_unix_dep, threads_dep]
+fencing_deps = [cluster_resource_dep, cluster_secret_dep, model_dep, gio_dep, gio_unix_dep, threads_dep]
 fencing_dep = declare_dependency(
   link_with: static_library('cluster-fencing', files(
       'cs-agent-calls.c',

@@ -24,7 +24,7 @@ if not has_service
 endif
 
 # The steps of creating or joining a cluster that need root.
-setup_deps = [helper_protocol_dep, gio_unix_dep, systemd_dep]
+setup_deps = [cluster_resource_dep, helper_protocol_dep, gio_unix_dep, systemd_dep]
 setup_dep = declare_dependency(
   link_with: static_library('cluster-setup', files(
       'setup/cs-apt-script.c',
@@ -50,8 +50,8 @@ cluster_setup = executable('cluster-setup', 'setup/cs-setup-program.c',
 )
 
 executable('cluster-update', 'update/cs-reboot-reason.c', 'update/cs-update-program.c',
-  include_directories: [root_inc, include_directories('../../lib/resource')],
-  dependencies: helper_protocol_dep,
+  include_directories: root_inc,
+  dependencies: [helper_protocol_dep, cluster_run_dep],
   install: true,
   install_dir: libexecdir,
 )
@@ -86,8 +86,8 @@ cluster_witness = executable('cluster-witness', 'witness/cs-witness-program.c',
 # The witness server is packaged alone, so it must not use the project's shared libraries.
 witness_store_dep = declare_dependency(
   link_with: static_library('cluster-witness-store', files('witness-server/cs-witness-record.c', 'witness-server/cs-witness-store.c'),
-    include_directories: root_inc, dependencies: helper_protocol_dep),
-  include_directories: include_directories('witness-server'), dependencies: helper_protocol_dep,
+    include_directories: root_inc, dependencies: [helper_protocol_dep, cluster_run_dep]),
+  include_directories: include_directories('witness-server'), dependencies: [helper_protocol_dep, cluster_run_dep],
 )
 cluster_witness_server = executable('cluster-witness-server', 'witness-server/cs-witness-listener.c', 'witness-server/cs-witness-server-program.c',
   include_directories: root_inc,

@@ -123,7 +123,6 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/cs-report-batch.c',
     'host/cs-resource-log.c',
     'host/cs-review-call.c',
-    'host/cs-side-command.c',
     'host/cs-stamp.c',
     'host/cs-storage-watch.c',
     'host/cs-system-facts.c',

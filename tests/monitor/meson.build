@@ -95,7 +95,7 @@ test('vendor-example', files('contained.sh'),
 
 checkpoint_host_sources = []
 foreach name : ['checkpoint-agent', 'checkpoint-chunks', 'checkpoint-copies', 'checkpoint-files', 'checkpoint-merge', 'checkpoint-pass', 'checkpoint-write',
-                'checkpoint-previous', 'checkpoint-version', 'checkpoints', 'configuration-test', 'monitor-ask', 'redaction', 'side-command']
+                'checkpoint-previous', 'checkpoint-version', 'checkpoints', 'configuration-test', 'monitor-ask', 'redaction']
   checkpoint_host_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach
 checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])
@@ -123,7 +123,7 @@ test('network-mounts', executable('test-network-mounts', 'test-network-mounts.c'
 
 configuration_sources = []
 foreach name : ['checkpoint-files', 'checkpoint-write', 'configuration-copy', 'configuration-entry', 'file-notes', 'configuration-facts', 'configuration-files',
-                'configuration-mentions', 'configuration-test', 'redaction', 'side-command', 'stamp', 'system-facts', 'unit-files',
+                'configuration-mentions', 'configuration-test', 'redaction', 'stamp', 'system-facts', 'unit-files',
                 'check-choice', 'package-defaults', 'process-sockets', 'process-work', 'unit-inspection']
   configuration_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach

@@ -13,10 +13,12 @@ module_host_dep = declare_dependency(
 
 process_test = executable('test-process', 'test-process.c', include_directories: root_inc, dependencies: module_host_dep)
 races_test = executable('test-process-races', 'test-process-races.c', include_directories: root_inc, dependencies: module_host_dep)
+run_test = executable('test-run', 'test-run.c', include_directories: root_inc, dependencies: module_host_dep)
 foreach tree : ['cgroup', 'cgroup-v1', 'session']
   tree_env = test_env
   tree_env.set('CLUSTER_PROCESS_TREE', tree)
   test('process-in-' + tree, process_test, suite: 'plugins', env: tree_env, depends: stray, timeout: 120)
+  test('run-in-' + tree, run_test, suite: 'plugins', env: tree_env, timeout: 120)
   test('process-races-in-' + tree, races_test, suite: 'plugins', env: tree_env, timeout: 120)
 endforeach
 
@@ -64,7 +66,7 @@ test('service-inspection',
 )
 
 test('service-cron',
-  executable('test-service-cron', 'test-service-cron.c', include_directories: root_inc, dependencies: [service_cron_dep, check_dep]),
+  executable('test-service-cron', 'test-service-cron.c', include_directories: root_inc, dependencies: [service_cron_dep, cluster_run_dep, check_dep]),
   suite: 'plugins',
   env: test_env,
 )

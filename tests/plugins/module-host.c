@@ -263,6 +263,7 @@ module_host_free (ModuleHost *host)
   g_rmdir (host->run_dir);
   g_free (host->run_dir);
   g_free (host->failure);
+  cluster_process_forget (host->resource);
   g_string_free (host->log, TRUE);
   g_ptr_array_unref (host->sources);
   g_mutex_clear (&host->lock);

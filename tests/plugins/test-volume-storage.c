@@ -11,9 +11,9 @@
 
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
+#include "cluster-run.h"
 #include "mount-durability.h"
 #include "mount-fixture.h"
-#include "mount-query.h"
 #include "volume-directories.h"
 #include "volume-disk.h"
 #include "volume-files.h"
@@ -115,7 +115,7 @@ start (const char *script)
   GPid pid;
   int output;
 
-  ck_assert (g_spawn_async_with_pipes (NULL, (char **) MOUNT_ARGV ("/bin/sh", "-c", script), NULL,
+  ck_assert (g_spawn_async_with_pipes (NULL, (char **) CLUSTER_ARGV ("/bin/sh", "-c", script), NULL,
                                        G_SPAWN_DO_NOT_REAP_CHILD, NULL, NULL, &pid, NULL, &output, NULL, NULL));
   ck_assert_int_eq (read (output, &(char){ 0 }, 1), 1);
   close (output);
@@ -151,7 +151,7 @@ START_TEST (everything_arrives)
     "touch -- \"$(printf -- '-x\\n\\377')\"; ln -s /nowhere dangling; chown 123:456 . file; chmod 2750 . file; setfacl -m u:77:r file;"
     "setfacl -dm g:78:rx .; /usr/bin/python3 -c 'import os; [os.setxattr(p, n + \".x\", b\"1\") for p in (\".\", \"file\") for n in (\"user\", \"security\")]'");
   SH ("%s >/run/before", pack);
-  memcpy (directories, MOUNT_ARGV ("/mnt/a/in", "/mnt//a/", "/mnt/link", "/mnt/new/one"), sizeof directories);
+  memcpy (directories, CLUSTER_ARGV ("/mnt/a/in", "/mnt//a/", "/mnt/link", "/mnt/new/one"), sizeof directories);
   PASSES (IMPORT (FALSE));
   take_over ();
   SH ("%s | cmp - /run/before", pack);
@@ -368,7 +368,7 @@ START_TEST (bad_input_is_refused)
 
   SH ("cd /mnt; ln -s ../etc system; ln -s circle circle; ln -s a foreign; chown -h 1 foreign");
   for (gsize i = 0; i < G_N_ELEMENTS (paths); i++)
-    FAILS (volume_directories_resolve (MOUNT_ARGV (paths[i][0]), &error) != NULL, paths[i][1]);
+    FAILS (volume_directories_resolve (CLUSTER_ARGV (paths[i][0]), &error) != NULL, paths[i][1]);
   for (gsize i = 0; i < G_N_ELEMENTS (sizes); i++)
     FAILS (volume_pool_parse_size (sizes[i], &size, &error), "not a size");
   PASSES (volume_pool_parse_size ("1.5 GiB", &size, &error));

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <poll.h>
 
+#include "cluster-run.h"
 #include "fake-world.h"
 #include "fake-wraps.h"
 #include "replica-file.h"
@@ -64,12 +65,6 @@ cluster_process_signal (ClusterProcess *process, int signal_number)
     process->node->server = (FakeServer){ 0 };
 }
 
-void
-cluster_process_signal_group (ClusterProcess *process, int signal_number)
-{
-  cluster_process_signal (process, signal_number);
-}
-
 gboolean
 cluster_process_wait (ClusterProcess *process, guint timeout_ms, GCancellable *cancellable, GError **error)
 {
@@ -77,14 +72,14 @@ cluster_process_wait (ClusterProcess *process, guint timeout_ms, GCancellable *c
 }
 
 /* Only a driver runs other programs than the server. */
-int
-cluster_process_get_wait_status (ClusterProcess *process)
+gboolean
+cluster_run (const ClusterRun *run, guint limit_ms, ClusterRunResult *result, GError **error)
 {
   g_assert_not_reached ();
 }
 
-char *
-cluster_process_dup_output (ClusterProcess *process, int fd)
+void
+cluster_run_result_clear (ClusterRunResult *result)
 {
   g_assert_not_reached ();
 }

@@ -10,7 +10,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "volume-disk.h"
 #include "volume-tool.h"
 
@@ -64,8 +64,10 @@ volume_disk_check_empty (const char *path, guint64 *size, GError **error)
                         path);
   if (length != BLANK_BYTES)
     return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("the disk '%s' is unreadable or too small"), path);
-  if (!mount_query_run (MOUNT_ARGV ("wipefs", "--no-act", "--noheadings", "--output=TYPE", path), PROBE_TIMEOUT_MS,
-                        &signatures, error))
+  signatures = cluster_run_for_output (
+    &(ClusterRun){ .argv = CLUSTER_ARGV ("wipefs", "--no-act", "--noheadings", "--output=TYPE", path) },
+    PROBE_TIMEOUT_MS, error);
+  if (signatures == NULL)
     return FALSE;
   g_strdelimit (g_strstrip (signatures), "\n", '\0');
   if (*signatures == '\0' && start[0] == 0 && memcmp (start, start + 1, BLANK_BYTES - 1) == 0)

@@ -11,8 +11,8 @@
 
 #include "cluster-resource-health.h"
 #include "cluster-resource-state.h"
+#include "cluster-run.h"
 #include "mount-durability.h"
-#include "mount-query.h"
 #include "volume-directories.h"
 #include "volume-files.h"
 #include "volume-import.h"
@@ -323,7 +323,8 @@ volume_files_touch (const VolumeSite *site)
   g_autofree char *file = volume_root_build_path (site, VOLUME_ROOT_LAST_NODE, NULL);
   g_autofree char *source = g_strconcat ("if=", file, NULL), *target = g_strconcat ("of=", file, NULL);
 
-  mount_query_run (MOUNT_ARGV ("dd", source, target, "conv=nocreat,notrunc,fdatasync"), TOUCH_TIMEOUT_MS, NULL, NULL);
+  cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("dd", source, target, "conv=nocreat,notrunc,fdatasync") },
+               TOUCH_TIMEOUT_MS, NULL, NULL);
 }
 
 gboolean
@@ -332,7 +333,7 @@ volume_files_grow (const VolumeSite *site, GError **error)
   g_autofree char *size = volume_root_measure (site, error);
 
   return size != NULL
-         && volume_tool_follow (site, MOUNT_ARGV ("resize2fs", site->device, size), NULL, NULL, NULL, error);
+         && volume_tool_follow (site, CLUSTER_ARGV ("resize2fs", site->device, size), NULL, NULL, NULL, error);
 }
 
 void

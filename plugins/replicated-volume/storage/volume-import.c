@@ -12,7 +12,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "volume-accounts.h"
 #include "volume-directories.h"
 #include "volume-import.h"
@@ -82,7 +82,7 @@ complete (const VolumeSite *site, const VolumeDirectory *directory, GError **err
 static gboolean
 sync_files (const VolumeSite *site, const char *path, GError **error)
 {
-  return volume_tool_follow (site, MOUNT_ARGV ("sync", "--file-system", path), NULL, NULL, NULL, error);
+  return volume_tool_follow (site, CLUSTER_ARGV ("sync", "--file-system", path), NULL, NULL, NULL, error);
 }
 
 /* Whether its ctimes and leases are known to show every writer. Elsewhere, the last pass copies everything. */
@@ -279,6 +279,6 @@ volume_import_add (const VolumeSite *site, GPtrArray *directories, GError **erro
   if (run_pass (&pass, error))
     return TRUE;
   /* The partial copy must not take the space of the other directories. */
-  volume_tool_follow (site, MOUNT_ARGV ("rm", "-rf", "--one-file-system", incoming), NULL, NULL, NULL, NULL);
+  volume_tool_follow (site, CLUSTER_ARGV ("rm", "-rf", "--one-file-system", incoming), NULL, NULL, NULL, NULL);
   return FALSE;
 }

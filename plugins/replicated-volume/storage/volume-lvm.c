@@ -4,7 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "volume-lvm.h"
 
 #define LVM_TIMEOUT_MS 120000
@@ -27,7 +27,9 @@ build_filter (void)
   g_autofree char *printed = NULL;
   char *rules = NULL;
 
-  if (mount_query_run (MOUNT_ARGV ("lvm", "lvmconfig", "devices/global_filter"), LVM_TIMEOUT_MS, &printed, NULL))
+  printed = cluster_run_for_output (&(ClusterRun){ .argv = CLUSTER_ARGV ("lvm", "lvmconfig", "devices/global_filter") },
+                                    LVM_TIMEOUT_MS, NULL);
+  if (printed != NULL)
     rules = strchr (printed, '"');
   if (rules != NULL)
     strrchr (rules, '"')[1] = '\0';
@@ -41,11 +43,18 @@ run (const char *const *argv, char **output, GError **error)
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autofree char *filter = build_filter ();
   g_auto (GStrv) command = NULL;
+  g_auto (ClusterRunResult) result = { 0 };
 
   g_strv_builder_add_many (builder, "lvm", argv[0], "--config", filter, NULL);
   g_strv_builder_addv (builder, (const char **) argv + 1);
   command = g_strv_builder_end (builder);
-  return mount_query_run ((const char *const *) command, LVM_TIMEOUT_MS, output, error);
+  /* LVM may start dmeventd. */
+  if (!cluster_run (&(ClusterRun){ .argv = (const char *const *) command, .starts_daemon = TRUE }, LVM_TIMEOUT_MS,
+                    &result, error))
+    return FALSE;
+  if (output != NULL)
+    *output = g_steal_pointer (&result.output);
+  return TRUE;
 }
 
 static void
@@ -101,8 +110,8 @@ volume_lvm_report (const char *command, const char *columns, GError **error)
   g_autofree char *printed = NULL;
   GPtrArray *rows;
 
-  if (!run (MOUNT_ARGV (command, "--reportformat=basic", "--binary", "--noheadings", "--separator=|", "--units=b",
-                        "--nosuffix", "--options", columns, "--sort", names[0]),
+  if (!run (CLUSTER_ARGV (command, "--reportformat=basic", "--binary", "--noheadings", "--separator=|", "--units=b",
+                          "--nosuffix", "--options", columns, "--sort", names[0]),
             &printed, error))
     return NULL;
   rows = g_ptr_array_new_with_free_func ((GDestroyNotify) g_strfreev);

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "volume-disk.h"
 #include "volume-lvm.h"
 #include "volume-pool.h"
@@ -171,8 +171,9 @@ create_group (Pool *self, const char *disk, GError **error)
     g_strdup_printf (OWN_UUID_PREFIX "%08x%08x%06x", g_random_int (), g_random_int (), g_random_int () >> 8);
 
   self->group = g_strdup_printf ("cluster_%06x", g_random_int () >> 8);
-  return (self->is_labeled || volume_lvm_run (MOUNT_ARGV ("pvcreate", "--norestorefile", "--uuid", uuid, disk), error))
-         && volume_lvm_run (MOUNT_ARGV ("vgcreate", self->group, disk), error);
+  return (self->is_labeled
+          || volume_lvm_run (CLUSTER_ARGV ("pvcreate", "--norestorefile", "--uuid", uuid, disk), error))
+         && volume_lvm_run (CLUSTER_ARGV ("vgcreate", self->group, disk), error);
 }
 
 static gboolean
@@ -188,8 +189,8 @@ create_volume (const VolumeSite *site, const char *pool_name, guint64 size, GErr
   /* LVM reserves several names with an underscore. */
   g_strdelimit (name, "_", '-');
   cluster_resource_log (site->resource, G_LOG_LEVEL_MESSAGE, _ ("creating the logical volume %s/%s"), pool.group, name);
-  return volume_lvm_run (MOUNT_ARGV (LVCREATE, bytes, "--name", name, "--addtag", tag, "--addtag", VOLUME_TAG_BLANK,
-                                     "--addtag", VOLUME_TAG_INCOMPLETE, pool.group),
+  return volume_lvm_run (CLUSTER_ARGV (LVCREATE, bytes, "--name", name, "--addtag", tag, "--addtag", VOLUME_TAG_BLANK,
+                                       "--addtag", VOLUME_TAG_INCOMPLETE, pool.group),
                          error);
 }
 
@@ -202,7 +203,7 @@ create_metadata (const VolumeStored *stored, GError **error)
   if (!volume_lvm_has_tag (stored, VOLUME_TAG_BLANK))
     return volume_fail (error, CLUSTER_ERROR_FAILED,
                         _ ("'%s' was removed or renamed; restore it, or replace this copy"), stored->metadata_path);
-  return volume_lvm_run (MOUNT_ARGV (LVCREATE, bytes, "--name", name, "--addtag", VOLUME_TAG_METADATA, stored->group),
+  return volume_lvm_run (CLUSTER_ARGV (LVCREATE, bytes, "--name", name, "--addtag", VOLUME_TAG_METADATA, stored->group),
                          error);
 }
 
@@ -211,7 +212,7 @@ extend (const char *path, guint64 from, guint64 to, GError **error)
 {
   g_autofree char *bytes = format_bytes (to);
 
-  return from >= to || volume_lvm_run (MOUNT_ARGV ("lvextend", bytes, path), error);
+  return from >= to || volume_lvm_run (CLUSTER_ARGV ("lvextend", bytes, path), error);
 }
 
 /* @list is NULL after an error. */
@@ -234,7 +235,7 @@ activate (const VolumeStored *stored, GError **error)
   if (stored->metadata_size == 0 && !create_metadata (stored, error))
     return NULL;
   if (!stored->is_active
-      && !volume_lvm_run (MOUNT_ARGV ("lvchange", "--activate=y", stored->path, stored->metadata_path), error))
+      && !volume_lvm_run (CLUSTER_ARGV ("lvchange", "--activate=y", stored->path, stored->metadata_path), error))
     return NULL;
   backing = g_new0 (VolumeBacking, 1);
   backing->path = g_strdup (stored->path);
@@ -252,7 +253,7 @@ remove_tag (const VolumeSite *site, const char *tag, GError **error)
 
   return stored != NULL
          && (!volume_lvm_has_tag (stored, tag)
-             || volume_lvm_run (MOUNT_ARGV ("lvchange", "--deltag", tag, stored->path), error));
+             || volume_lvm_run (CLUSTER_ARGV ("lvchange", "--deltag", tag, stored->path), error));
 }
 
 void
@@ -348,7 +349,7 @@ volume_pool_replace (const VolumeSite *site, const char *pool_name, guint64 size
     return FALSE;
   while ((stored = require (site, list, NULL)) != NULL)
     {
-      volume_lvm_run (MOUNT_ARGV ("lvchange", "--addtag", VOLUME_TAG_REPLACED, stored->path), NULL);
+      volume_lvm_run (CLUSTER_ARGV ("lvchange", "--addtag", VOLUME_TAG_REPLACED, stored->path), NULL);
       g_ptr_array_remove (list, stored);
     }
   return TRUE;

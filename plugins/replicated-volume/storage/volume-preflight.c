@@ -7,7 +7,7 @@
 #include <systemd/sd-login.h>
 
 #include "cluster-resource-attributes.h"
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "mount-survey.h"
 #include "mount-users.h"
 #include "volume-accounts.h"
@@ -259,7 +259,7 @@ delete_stored (const char *path, GError **error)
       if (volume_lvm_pick (list, stored->id) == stored)
         volume_hand_back_revoke (&(VolumeSite){ .id = stored->id });
       return volume_lvm_run (
-        MOUNT_ARGV ("lvremove", "--yes", path, stored->metadata_size > 0 ? stored->metadata_path : NULL), error);
+        CLUSTER_ARGV ("lvremove", "--yes", path, stored->metadata_size > 0 ? stored->metadata_path : NULL), error);
     }
   return list != NULL
          && volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
@@ -363,7 +363,8 @@ volume_preflight_check_software (GError **error)
     return volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
                         _ ("this node lacks programs that replicated volumes need; run: apt install%s"), missing->str);
   return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
-         || mount_query_run (MOUNT_ARGV ("modprobe", "--dry-run", "drbd"), MODPROBE_TIMEOUT_MS, NULL, NULL)
+         || cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("modprobe", "--dry-run", "drbd") }, MODPROBE_TIMEOUT_MS,
+                         NULL, NULL)
          || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
                          _ ("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
 }

@@ -11,7 +11,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "mount-query.h"
+#include "cluster-run.h"
 #include "mount-repair.h"
 #include "mount-stop.h"
 #include "mount-tool.h"
@@ -88,8 +88,9 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
         return volume_fail (error, CLUSTER_ERROR_NOT_EMPTY,
                             _ ("'%s' has a file system that does not belong to this volume, so it is not formatted"),
                             site->device);
-      if (!mount_query_run (MOUNT_ARGV ("debugfs", "-c", "-R", "ls -p", site->device), LIST_TIMEOUT_MS, &entries,
-                            error))
+      entries = cluster_run_for_output (
+        &(ClusterRun){ .argv = CLUSTER_ARGV ("debugfs", "-c", "-R", "ls -p", site->device) }, LIST_TIMEOUT_MS, error);
+      if (entries == NULL)
         return FALSE;
       if (strstr (entries, "/" VOLUME_ROOT_LAST_NODE "/") != NULL
           || (keeps_copy && strstr (entries, "/" VOLUME_ROOT_STAMPS "/") != NULL))
@@ -98,9 +99,9 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
   size = volume_root_measure (site, error);
   return size != NULL
          && volume_tool_follow (site,
-                                MOUNT_ARGV ("mkfs.ext4", "-qF", "-b", "4096", "-I", "256", "-i",
-                                            G_STRINGIFY (VOLUME_BYTES_PER_INODE), "-m", "0", "-e", "remount-ro", "-E",
-                                            "nodiscard", "-L", label, site->device, size),
+                                CLUSTER_ARGV ("mkfs.ext4", "-qF", "-b", "4096", "-I", "256", "-i",
+                                              G_STRINGIFY (VOLUME_BYTES_PER_INODE), "-m", "0", "-e", "remount-ro", "-E",
+                                              "nodiscard", "-L", label, site->device, size),
                                 NULL, NULL, NULL, error);
 }
 

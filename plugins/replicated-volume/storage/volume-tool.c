@@ -4,11 +4,20 @@
 #include <errno.h>
 #include <glib/gi18n-lib.h>
 
-#include "mount-query.h"
-#include "mount-tool.h"
+#include "cluster-run.h"
 #include "volume-tool.h"
 
-#define TICK_MS 1000
+/* A stop cannot be canceled. */
+#define STOPPING_LIMIT_MS (24 * 3600 * 1000)
+
+typedef struct
+{
+  const VolumeSite *site;
+  const char *message;
+  GHookFunc tick;
+  gpointer data;
+  char *activity;
+} Progress;
 
 gboolean
 volume_fail (GError **error, int code, const char *format, ...)
@@ -32,15 +41,29 @@ volume_fail_on_path (GError **error, const char *path)
 
 /* A text that changes while the process or the device does I/O */
 static char *
-read_activity (const VolumeSite *site, ClusterProcess *process)
+read_activity (const VolumeSite *site, int pid)
 {
   g_autofree char *name = g_path_get_basename (site->device), *own = NULL, *device = NULL;
-  g_autofree char *own_path = g_strdup_printf ("/proc/%d/io", cluster_process_get_pid (process));
+  g_autofree char *own_path = g_strdup_printf ("/proc/%d/io", pid);
   g_autofree char *device_path = g_strdup_printf ("/sys/fs/ext4/%s/session_write_kbytes", name);
 
   g_file_get_contents (own_path, &own, NULL, NULL);
   g_file_get_contents (device_path, &device, NULL, NULL);
   return g_strconcat (own != NULL ? own : "", device, NULL);
+}
+
+static void
+report_progress_cb (int pid, guint waited_ms, gpointer data)
+{
+  Progress *progress = data;
+  char *activity = read_activity (progress->site, pid);
+
+  if (g_strcmp0 (activity, progress->activity) != 0)
+    volume_tool_report (progress->site, progress->message);
+  g_free (progress->activity);
+  progress->activity = activity;
+  if (progress->tick != NULL)
+    progress->tick (progress->data);
 }
 
 gboolean
@@ -51,29 +74,23 @@ volume_tool_follow (const VolumeSite *site,
                     int *status,
                     GError **error)
 {
-  g_autoptr (ClusterProcess) process = mount_tool_start (site->resource, argv, error);
-  g_autofree char *before = NULL, *message = g_strdup_printf (_ ("running %s"), argv[0]);
-  g_auto (MountToolResult) result = { 0 };
+  g_autofree char *message = g_strdup_printf (_ ("running %s"), argv[0]);
+  Progress progress = { site, message, tick, data };
+  const ClusterRun run = { .argv = argv,
+                           .resource = site->resource,
+                           .output = CLUSTER_RUN_OUTPUT_NONE,
+                           .quote = CLUSTER_RUN_QUOTE_FIRST_LINE,
+                           .cancellable = site->cancellable,
+                           .tick = report_progress_cb,
+                           .tick_data = &progress };
+  g_auto (ClusterRunResult) result = { 0 };
+  gboolean is_done =
+    cluster_run (&run, site->cancellable != NULL ? CLUSTER_RUN_UNTIL_CANCELLED : STOPPING_LIMIT_MS, &result, error);
 
-  if (process == NULL)
-    return FALSE;
-  while (!cluster_process_wait (process, TICK_MS, site->cancellable, NULL)
-         && !g_cancellable_is_cancelled (site->cancellable))
-    {
-      char *activity = read_activity (site, process);
-
-      if (g_strcmp0 (activity, before) != 0)
-        volume_tool_report (site, message);
-      g_free (before);
-      before = activity;
-      if (tick != NULL)
-        tick (data);
-    }
-  if (!mount_tool_finish (process, G_MAXUINT, site->cancellable, &result, error))
-    return FALSE;
-  if (status != NULL)
+  g_free (progress.activity);
+  if (status != NULL && result.has_ended)
     *status = result.status;
-  return mount_query_check_status (argv[0], result.status, result.reason, error);
+  return is_done;
 }
 
 void

@@ -4,23 +4,25 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "cs-setup-control.h"
+
+/* Longer than systemd lets Corosync take to stop and to start. */
+#define LIMIT_MS 600000
 
 char *
 cs_setup_run (const char *const *words, GError **error)
 {
   static const char *const environment[] = { "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8", NULL };
-  g_autofree char *output = NULL, *errors = NULL;
-  int status;
+  const ClusterRun run = { .argv = words, .environment = environment, .accepts_any_status = TRUE };
+  g_auto (ClusterRunResult) result = { 0 };
 
-  if (!g_spawn_sync ("/", (char **) words, (char **) environment, G_SPAWN_SEARCH_PATH_FROM_ENVP, NULL, NULL, &output,
-                     &errors, &status, error))
+  if (!cluster_run (&run, LIMIT_MS, &result, error))
     return NULL;
-  if (g_spawn_check_wait_status (status, NULL))
-    return g_steal_pointer (&output);
-  g_strstrip (errors);
+  if (result.status == 0)
+    return g_steal_pointer (&result.output);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("“%s %s” failed: %s"), words[0],
-               words[1] != NULL ? words[1] : "", *errors != '\0' ? errors : g_strstrip (output));
+               words[1] != NULL ? words[1] : "", *result.reason != '\0' ? result.reason : g_strstrip (result.output));
   return NULL;
 }
 

@@ -10,6 +10,7 @@
 #include "cluster-duration.h"
 #include "cluster-excerpt.h"
 #include "cluster-package-lock.h"
+#include "cluster-run.h"
 #include "cs-password.h"
 #include "cs-reboot-reason.h"
 #include "cs-secret.h"
@@ -18,6 +19,7 @@
 /* cluster-update: runs the command that cluster-setup has stored, and records its output and result. systemd ends the
  * processes that are left when this program exits. */
 
+#define SEARCH_LIMIT_MS 60000
 #define FILE_PATH(name) CLUSTER_STATE_DIR CS_UPDATE_DIR_SUFFIX "/" name
 #define OUTPUT_MAX (128 * 1024)
 #define LINE_MAX_BYTES 4096
@@ -188,12 +190,10 @@ has_same_files (void)
                                "for tree in /etc /usr /opt /boot /srv /var/www; do\n"
                                "  [ ! -d $tree ] || set -- \"$@\" $tree/\n"
                                "done\n"
-                               "new=$(timeout 60 find \"$@\" -xdev -newerct @$since -print -quit) && [ -z \"$new\" ]";
+                               "new=$(find \"$@\" -xdev -newerct @$since -print -quit) && [ -z \"$new\" ]";
   const char *stamp = FILE_PATH (CS_UPDATE_STATUS), *words[] = { "/bin/sh", "-c", script, stamp, NULL };
-  int status = -1;
 
-  return g_spawn_sync ("/", (char **) words, NULL, G_SPAWN_DEFAULT, NULL, NULL, NULL, NULL, &status, NULL)
-         && status == 0;
+  return cluster_run (&(ClusterRun){ .argv = words }, SEARCH_LIMIT_MS, NULL, NULL);
 }
 
 /* Returns why the administrator's command failed, or an empty string. An error of apt (100), or a program that the

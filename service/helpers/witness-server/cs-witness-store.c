@@ -7,10 +7,14 @@
 #include <sys/random.h>
 #include <unistd.h>
 
+#include "cluster-run.h"
 #include "cs-witness-record.h"
 #include "cs-witness-store.h"
 
 /* The server's directory: its certificate, and one file for each token, named after the hash of the key. */
+
+/* A new machine may wait for entropy. */
+#define OPENSSL_LIMIT_MS 600000
 
 #define REQUESTS_PER_SECOND 500
 /* An unchanged record is written this often, so that a bad disk shows before a failover needs it. */
@@ -69,17 +73,12 @@ delete_durably (const char *path, GError **error)
 static gboolean
 create_certificate (const char *path, GError **error)
 {
-  g_autofree char *pem = NULL, *messages = NULL;
-  int status;
+  const char *const *argv =
+    CLUSTER_ARGV ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                  "-keyout", "-", "-subj", "/CN=cluster-witness-server");
+  g_autofree char *pem = cluster_run_for_output (&(ClusterRun){ .argv = argv }, OPENSSL_LIMIT_MS, error);
 
-  if (
-    g_spawn_command_line_sync (
-      "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=cluster-witness-server",
-      &pem, &messages, &status, error)
-    && g_spawn_check_wait_status (status, error))
-    return write_durably (path, pem, error);
-  g_prefix_error (error, "openssl: %s", messages != NULL ? messages : "");
-  return FALSE;
+  return pem != NULL && write_durably (path, pem, error);
 }
 
 /* Creates the certificate if there is none. */

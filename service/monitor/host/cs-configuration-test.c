@@ -9,11 +9,12 @@
 #include "cluster-command.h"
 #include "cluster-excerpt.h"
 #include "cluster-resource-private.h"
+#include "cluster-run.h"
 #include "cs-configuration-test.h"
 #include "cs-redaction.h"
 #include "cs-secret.h"
-#include "cs-side-command.h"
 
+#define TEST_LIMIT_MS 30000
 #define LINES_SHOWN 4
 #define CHARACTERS_SHOWN 600
 /* A line that reports an error, or names a place in a file. */
@@ -108,26 +109,33 @@ misses_disk (GVariant *config, const char *output)
 static CsConfigurationResult
 run (ClusterResource *resource, GVariant *config, char **argv, GCancellable *cancellable, char **message)
 {
-  g_auto (CsSideOutput) output = { 0 };
+  const ClusterRun test = { .argv = (const char *const *) argv,
+                            .resource = resource,
+                            .has_own_tree = TRUE,
+                            .output = CLUSTER_RUN_OUTPUT_TAIL,
+                            .accepts_any_status = TRUE,
+                            .cancellable = cancellable };
+  g_auto (ClusterRunResult) result = { 0 };
   g_autoptr (GError) error = NULL;
   g_autofree char *end = NULL, *summary = NULL, *text = NULL, *scrubbed = NULL, *shown = NULL;
 
-  if (!cs_side_command_run (resource, (const char *const *) argv, cancellable, &output, &error))
+  if (!cluster_run (&test, TEST_LIMIT_MS, &result, &error))
     {
-      *message = g_strdup_printf ("'%.256s': %s", argv[0], error->message);
+      *message =
+        result.has_started ? g_strdup (error->message) : g_strdup_printf ("'%.256s': %s", argv[0], error->message);
       return CS_CONFIGURATION_UNKNOWN;
     }
-  if (output.status == 0)
+  if (result.status == 0)
     return CS_CONFIGURATION_PASSED;
-  text = drop_notices (*g_strstrip (output.errors) != '\0' ? output.errors : output.printed);
-  end = cluster_command_describe_end (output.status);
+  text = drop_notices (*g_strstrip (result.errors) != '\0' ? result.errors : result.output);
+  end = cluster_run_describe_end (result.status);
   scrubbed = cluster_resource_scrub (resource, text);
   shown = cs_redaction_dup_output (scrubbed);
   summary = summarize (shown);
   *message = g_strdup_printf ("'%.256s' %s%s%s", argv[0], end, *summary != '\0' ? ": " : "", summary);
   if (misses_address (config, text) || misses_disk (config, text))
     return CS_CONFIGURATION_DEFERRED;
-  return WIFEXITED (output.status) ? CS_CONFIGURATION_REJECTED : CS_CONFIGURATION_UNKNOWN;
+  return WIFEXITED (result.status) ? CS_CONFIGURATION_REJECTED : CS_CONFIGURATION_UNKNOWN;
 }
 
 /**

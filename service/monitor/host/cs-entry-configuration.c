@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
+#include "cluster-run.h"
 #include "cs-accounts.h"
 #include "cs-checkpoint-preview.h"
 #include "cs-configuration-copy.h"
@@ -19,13 +20,13 @@
 #include "cs-local-accounts.h"
 #include "cs-redaction.h"
 #include "cs-review-call.h"
-#include "cs-side-command.h"
 
 /* The steps of Resource.Reload, Compare and Sync, and of Cluster.Adopt, that need no instance of the resource. See
  * CS_WIRE_CONFIGURATION_VERB.
  */
 
 #define REQUEST_MS 3000
+#define CHECK_MS 30000
 #define SYSTEMCTL_MS 95000 /* more than systemd's default for a stop */
 #define TEXT_MAX ((gsize) 256 * 1024)
 #define TEXTS_MAX ((gsize) 2 * 1024 * 1024)
@@ -254,22 +255,33 @@ make_request (const Step *step, GError **error)
   return NULL;
 }
 
+/* Returns whether the command ended, with any status. */
+static gboolean
+run_beside (const Step *step, char **argv, guint limit_ms, ClusterRunResult *result, GError **error)
+{
+  const ClusterRun run = { .argv = (const char *const *) argv,
+                           .resource = step->resource,
+                           .has_own_tree = TRUE,
+                           .output = CLUSTER_RUN_OUTPUT_NONE,
+                           .accepts_any_status = TRUE };
+
+  return cluster_run (&run, limit_ms, result, error);
+}
+
 /* Runs a health check that is a command. */
 static GVariant *
 run_check (const Step *step, GError **error)
 {
-  g_auto (CsSideOutput) output = { 0 };
-  g_autofree char *valid = NULL;
+  g_auto (ClusterRunResult) result = { 0 };
   g_auto (GStrv) argv = NULL;
 
   if (!g_shell_parse_argv (get_text (step->input, "check"), NULL, &argv, error)
-      || !cs_side_command_run (step->resource, (const char *const *) argv, NULL, &output, error))
+      || !run_beside (step, argv, CHECK_MS, &result, error))
     return NULL;
-  if (output.status == 0)
+  if (result.status == 0)
     return g_variant_new ("a{sv}", NULL);
-  valid = g_strstrip (g_utf8_make_valid (output.errors, -1));
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, "%s: %s", argv[0],
-               *valid != '\0' ? valid : _ ("the check failed"));
+               *g_strstrip (result.errors) != '\0' ? result.errors : _ ("the check failed"));
   return NULL;
 }
 
@@ -278,22 +290,20 @@ static GVariant *
 run_systemctl (const Step *step, GError **error)
 {
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
-  g_auto (CsSideOutput) output = { 0 };
+  g_auto (ClusterRunResult) result = { 0 };
   g_autofree const char **units = NULL;
-  g_autofree char *valid = NULL;
   g_auto (GStrv) argv = NULL;
 
   g_strv_builder_add_many (builder, "systemctl", "--quiet", "--", get_text (step->input, "verb"), NULL);
   if (g_variant_lookup (step->input, "units", "^a&s", &units))
     g_strv_builder_addv (builder, units);
   argv = g_strv_builder_end (builder);
-  if (!cs_side_command_run_for (step->resource, (const char *const *) argv, SYSTEMCTL_MS, NULL, &output, error))
+  if (!run_beside (step, argv, SYSTEMCTL_MS, &result, error))
     return NULL;
-  if (output.status == 0)
+  if (result.status == 0)
     return g_variant_new ("a{sv}", NULL);
-  valid = g_utf8_make_valid (output.errors, -1);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, "systemctl %s: %s", get_text (step->input, "verb"),
-               g_strstrip (valid));
+               g_strstrip (result.errors));
   return NULL;
 }
 

@@ -4,12 +4,12 @@
 #include <glib/gi18n-lib.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
-#include <sys/wait.h>
 
 #include "cluster-command.h"
 #include "cluster-duration.h"
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
+#include "cluster-run.h"
 #include "cs-health-request.h"
 #include "cs-health-spec.h"
 #include "cs-secret.h"
@@ -181,42 +181,38 @@ cs_health_spec_has_lost_address (const CsHealthSpec *self)
   return !is_here;
 }
 
+static void
+touch_call_cb (int pid, guint waited_ms, gpointer call)
+{
+  cs_call_touch (call);
+}
+
 static CsHealthAnswer
 run_command (const CsHealthSpec *self, CsCall *call, GCancellable *cancellable, char **message)
 {
-  const ClusterProcessOptions options = { .argv = (const char *const *) self->argv,
-                                          .directory = self->directory,
-                                          .environment = (const char *const *) self->environment,
-                                          .user = self->user,
-                                          .capture = TRUE };
+  const ClusterRun run = { .argv = (const char *const *) self->argv,
+                           .resource = call->instance->resource,
+                           .directory = self->directory,
+                           .environment = (const char *const *) self->environment,
+                           .user = self->user,
+                           .output = CLUSTER_RUN_OUTPUT_TAIL,
+                           .quote = CLUSTER_RUN_QUOTE_LAST_LINE,
+                           .cancellable = cancellable,
+                           .tick = touch_call_cb,
+                           .tick_data = call,
+                           .tick_ms = SLICE_MS };
+  g_auto (ClusterRunResult) result = { 0 };
   g_autoptr (GError) error = NULL;
-  g_autoptr (ClusterProcess) process = cluster_process_spawn (call->instance->resource, &options, &error);
-  int status;
 
-  if (process == NULL)
-    {
-      *message = g_strdup (error->message);
-      return CS_ANSWER_UNKNOWN;
-    }
-  for (guint left_ms = self->timeout_ms; left_ms > 0 && !g_cancellable_is_cancelled (cancellable)
-                                         && !cluster_process_wait (process, MIN (left_ms, SLICE_MS), cancellable, NULL);
-       left_ms -= MIN (left_ms, SLICE_MS))
-    cs_call_touch (call);
-  if (cluster_command_finish (process, self->argv[0], 0, NULL, &error))
+  if (cluster_run (&run, self->timeout_ms, &result, &error))
     {
       *message = g_strdup_printf (_ ("'%.256s' succeeded"), self->argv[0]);
       return CS_ANSWER_PASSED;
     }
-  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
-    {
-      *message = g_strdup_printf (_ ("'%.256s' did not exit within %u ms"), self->argv[0], self->timeout_ms);
-      return CS_ANSWER_TIMED_OUT;
-    }
   *message = g_strdup (error->message);
-  status = cluster_process_get_wait_status (process);
-  return WIFEXITED (status) && (WEXITSTATUS (status) == EXIT_NOT_EXECUTABLE || WEXITSTATUS (status) == EXIT_NOT_FOUND)
-           ? CS_ANSWER_UNKNOWN
-           : CS_ANSWER_MISSED;
+  if (!result.has_started || result.exit_code == EXIT_NOT_EXECUTABLE || result.exit_code == EXIT_NOT_FOUND)
+    return CS_ANSWER_UNKNOWN;
+  return result.has_ended ? CS_ANSWER_MISSED : CS_ANSWER_TIMED_OUT;
 }
 
 /* Runs the check once on the thread of @call, and blocks. The answer means nothing if it was canceled. */

@@ -10,16 +10,17 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "cs-accounts.h"
 #include "cs-checkpoint-files.h"
 #include "cs-drift.h"
 #include "cs-local-accounts.h"
-#include "cs-side-command.h"
 #include "cs-unit-files.h"
 
 /* Lists and creates the users and groups in /etc; see cs-accounts.h. Those of a directory service are never copied.
  * Everything here blocks. */
 
+#define COMMAND_MS 30000
 /* An entry includes the members of a group. */
 #define ENTRY_SIZE (1 << 20)
 #define FIRST_PERSON 1000
@@ -133,15 +134,17 @@ get_change (GVariant *changes, gsize index)
 static gboolean
 run (ClusterResource *resource, const char *const *argv, const char *input, GError **error)
 {
-  g_auto (CsSideOutput) output = { 0 };
-  g_autofree char *valid = NULL;
+  const ClusterRun command = {
+    .argv = argv, .resource = resource, .has_own_tree = TRUE, .input = input, .accepts_any_status = TRUE
+  };
+  g_auto (ClusterRunResult) result = { 0 };
 
-  if (!cs_side_command_feed (resource, argv, input, &output, error))
+  if (!cluster_run (&command, COMMAND_MS, &result, error))
     return FALSE;
-  if (output.status == 0)
+  if (result.status == 0)
     return TRUE;
-  valid = g_strdelimit (g_strstrip (g_utf8_make_valid (output.errors, -1)), "\n", ' ');
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, *valid != '\0' ? valid : argv[0]);
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
+                       *result.reason != '\0' ? result.reason : argv[0]);
   return FALSE;
 }
 

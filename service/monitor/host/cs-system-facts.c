@@ -7,14 +7,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/wait.h>
 
+#include "cluster-run.h"
 #include "cs-drift.h"
-#include "cs-side-command.h"
 #include "cs-stamp.h"
 #include "cs-system-facts.h"
 #include "cs-unit-files.h"
 
+#define ASK_LIMIT_MS 30000
 #define DPKG_STATUS "/var/lib/dpkg/status"
 #define SAMBA_USERS "samba:"
 #define ENTRY_SIZE 65536
@@ -46,12 +46,13 @@ add_fact (GTree *facts, const char *prefix, const char *name, char *value)
 static char *
 ask (ClusterResource *resource, const char *const *argv, int worst_code)
 {
-  g_auto (CsSideOutput) output = { 0 };
+  const ClusterRun run = {
+    .argv = argv, .resource = resource, .has_own_tree = TRUE, .cancellable = cluster_resource_get_cancellable (resource)
+  };
+  g_auto (ClusterRunResult) result = { 0 };
 
-  if (!cs_side_command_run (resource, argv, cluster_resource_get_cancellable (resource), &output, NULL)
-      || !WIFEXITED (output.status) || WEXITSTATUS (output.status) > worst_code)
-    return NULL;
-  return g_steal_pointer (&output.printed);
+  cluster_run (&run, ASK_LIMIT_MS, &result, NULL);
+  return result.exit_code >= 0 && result.exit_code <= worst_code ? g_steal_pointer (&result.output) : NULL;
 }
 
 void
