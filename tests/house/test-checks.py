@@ -235,6 +235,30 @@ class TypeNames(Fixture):
         self.assert_refused("type-names", "service/engine/state/a.c:1", "other-db")
 
 
+class Spawns(Fixture):
+    def test_the_one_function_is_accepted(self):
+        self.write("plugins/one/a.c", 'cluster_run (&run, 1000, NULL, error);\n/* not g_spawn_sync () */\n'
+                   'f ("the system (%s)");\ng_spawn_check_wait_status (status, error);\n')
+        self.assert_accepted("spawns")
+
+    def test_every_other_way_is_refused(self):
+        for call in ["g_spawn_sync", "g_spawn_command_line_sync", "g_spawn_async_with_pipes", "g_subprocess_newv",
+                     "g_subprocess_launcher_spawn", "cluster_process_spawn", "popen", "system", "posix_spawnp", "execvp"]:
+            with self.subTest(call=call):
+                self.write("plugins/one/a.c", f"/* two\n * lines */\nchild = {call} (words);\n")
+                self.assert_refused("spawns", "plugins/one/a.c:3", call, "cluster_run")
+
+    def test_an_exception_covers_one_call(self):
+        self.write("lib/client/cluster-ssh.c", "g_subprocess_launcher_spawnv (launcher, words, error);\n")
+        self.assert_accepted("spawns")
+        self.write("lib/client/cluster-ssh.c", "g_subprocess_launcher_spawnv (launcher, words, error);\npopen (a, b);\n")
+        self.assert_refused("spawns", "cluster-ssh.c:2")
+
+    def test_an_unused_exception_is_refused(self):
+        self.write("lib/client/cluster-ssh.c", "f ();\n")
+        self.assert_refused("spawns", "cluster-ssh.c", "remove its exception")
+
+
 class Potfiles(Fixture):
     def test_listed(self):
         self.write("po/POTFILES.in", "cli/a.c\n")
