@@ -2,17 +2,17 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <signal.h>
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-run.h"
 #include "name-query.h"
 
 /* Columns of a record as dig(1) prints it: name, TTL, class, type, data */
 #define COLUMN_TYPE 3
 #define COLUMN_DATA 4
 
-/* The exit code of timeout(1) if the program is missing */
+/* The exit code of a wrapper or of the dynamic linker if a part of the program is missing */
 #define EXIT_NOT_FOUND 127
 
 /* The time for one try. dig makes two tries for each of at most two questions. */
@@ -29,28 +29,26 @@ dig (const NameOptions  *options,
      GCancellable       *cancellable,
      GError            **error)
 {
-  g_autofree char *limit = g_strdup_printf ("%u", 4 * get_try_seconds (options) + 2);
+  guint limit_ms = (4 * get_try_seconds (options) + 2) * 1000;
   g_autofree char *try_limit = g_strdup_printf ("+time=%u", get_try_seconds (options));
   g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
-  g_autoptr(GSubprocess) process = NULL;
-  g_autofree char *output = NULL;
+  g_auto(ClusterRunResult) result = { 0 };
+  g_autoptr(GError) problem = NULL;
   g_auto(GStrv) argv = NULL;
 
-  g_strv_builder_add_many (builder, "timeout", "--foreground", "--signal=KILL", limit, "dig", "-r", "+tries=2", try_limit, NULL);
+  g_strv_builder_add_many (builder, "dig", "-r", "+tries=2", try_limit, NULL);
   g_strv_builder_addv (builder, (const char **) arguments);
   argv = g_strv_builder_end (builder);
-  process = g_subprocess_newv ((const char *const *) argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_MERGE, error);
-  if (process == NULL)
-    return NULL;
-  if (!g_subprocess_communicate_utf8 (process, NULL, cancellable, &output, NULL, error))
+  cluster_run (&(ClusterRun) { .argv = (const char *const *) argv, .cancellable = cancellable }, limit_ms, &result, &problem);
+  if (result.exit_code == EXIT_NOT_FOUND || g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     {
-      g_subprocess_send_signal (process, SIGTERM);
-      return NULL;
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, problem->message);
+      g_prefix_error (error, _("cannot query DNS; install bind9-dnsutils: "));
     }
-  if (!g_subprocess_get_if_exited (process) || g_subprocess_get_exit_status (process) != EXIT_NOT_FOUND)
-    return g_steal_pointer (&output);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, g_strchomp (output));
-  g_prefix_error (error, _("cannot query DNS; install bind9-dnsutils: "));
+  else if (result.has_started && !g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CANCELLED))
+    return g_strconcat (result.output, result.errors, NULL);
+  else
+    g_propagate_error (error, g_steal_pointer (&problem));
   return NULL;
 }
 
