@@ -76,6 +76,16 @@ get_window (const CsResource *resource)
   return MIN (resource->check.window_ms * G_TIME_SPAN_MILLISECOND, LASTING_US);
 }
 
+/* A slow instance passes for healthy until its next check has timed out. */
+static gint64
+get_time_to_miss (const CsResource *resource)
+{
+  gint64 ms = (gint64) cs_properties_get_uint (&resource->properties, CS_RESOURCE_HEALTH_CHECK_INTERVAL)
+              + cs_properties_get_uint (&resource->properties, CS_RESOURCE_HEALTH_CHECK_TIMEOUT);
+
+  return MIN (ms * G_TIME_SPAN_MILLISECOND, LASTING_US);
+}
+
 static gboolean
 has_been_alone (CsEngine *self, CsResource *resource, gint64 duration_us)
 {
@@ -90,13 +100,14 @@ get_patience (CsResource *resource, const Peers *peers)
 {
   CsEvidence evidence = resource->check.evidence;
   gboolean is_gone = evidence == CS_EVIDENCE_HUNG || evidence == CS_EVIDENCE_NOT_LISTENING;
+  gboolean is_slow = evidence == CS_EVIDENCE_BUSY || evidence == CS_EVIDENCE_STORAGE;
 
   if (!is_gone && !peers->has_clean)
     return LASTING_US;
-  if (cs_engine_resource_run (resource)->was_shared || evidence == CS_EVIDENCE_BUSY || evidence == CS_EVIDENCE_STORAGE)
-    return get_window (resource);
   /* A busy server looks hung at first. If another one is silent too, the same load may have reached them all. */
-  if (evidence == CS_EVIDENCE_HUNG && peers->has_silent)
+  if (peers->has_silent && (is_slow || evidence == CS_EVIDENCE_HUNG))
+    return MAX (get_window (resource), get_time_to_miss (resource));
+  if (cs_engine_resource_run (resource)->was_shared || is_slow)
     return get_window (resource);
   /* The first miss was half an interval ago. After the rest of it, every instance has made a check since. */
   return is_gone ? 0 : get_window (resource) / 5;
