@@ -343,7 +343,8 @@ check_outage (Sim *sim, SimSite *site)
       if (sim_server_get_ailment (holder) == SIM_WELL && site->servers[i].failed_start_at != 0)
         continue;
       if (sim->now > recover_at && !may_stay_down (holder)
-          && is_clean_since (&site->servers[i], site->served_at - OUTSIDE_LAG_US))
+          && is_clean_since (&site->servers[i], site->served_at - OUTSIDE_LAG_US)
+          && !(holder->node->replica != NULL && sees_node_return (holder)))
         violate (holder, "recovery: the site stays down while a healthy node is free");
     }
 }

@@ -72,6 +72,7 @@ static const struct
   { 600004749, SIM_ENGINES | SIM_HEALTH }, /* the minute of errors begins when the check sees them */
   { 600005416, SIM_ENGINES | SIM_HEALTH }, /* a move for errors ends on a node with a closed port */
   { 700000525, SIM_ENGINES | SIM_HEALTH }, /* an address does not go to an instance whose check is about to time out */
+  { 720000330, SIM_ENGINES | SIM_HEALTH }, /* the rule of recovery sees a node return as early as the owner does */
   { 600000300, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a drain continues after a refused handover */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
