@@ -36,7 +36,7 @@ stop_more (GHashTable *found, pid_t leader, gboolean spares_daemons)
 
   for (const char *name; processes != NULL && (name = g_dir_read_name (processes)) != NULL;)
     {
-      pid_t pid = atoi (name);
+      pid_t pid = (pid_t) strtol (name, NULL, 10);
 
       if (pid <= 1 || g_hash_table_contains (found, GINT_TO_POINTER (pid)))
         continue;

@@ -235,8 +235,8 @@ start_unit (ReplicaServer *server, const ClusterProcessOptions *options, GError 
       kill_unit (server, name);
       return FALSE;
     }
-  if (cluster_process_cgroup_add_unit (cluster_resource_get_id (server->resource), name, atoi (pid)))
-    server->process = cluster_process_adopt (server->resource, atoi (pid), NULL);
+  if (cluster_process_cgroup_add_unit (cluster_resource_get_id (server->resource), name, (int) strtol (pid, NULL, 10)))
+    server->process = cluster_process_adopt (server->resource, (int) strtol (pid, NULL, 10), NULL);
   if (server->process == NULL)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,

@@ -77,6 +77,12 @@ assert_error (int code, const char *message)
   ck_assert_str_eq (error->message, message);
 }
 
+static int
+parse_pid (const char *text)
+{
+  return (int) strtol (text, NULL, 10);
+}
+
 static gboolean
 ends_within (int pid, int timeout_ms)
 {
@@ -165,7 +171,7 @@ START_TEST (a_program_that_hangs_is_killed_with_its_tree)
   pids = g_strsplit (g_strchomp (result.output), "\n", -1);
   ck_assert_uint_eq (g_strv_length (pids), 4);
   for (guint i = 0; pids[i] != NULL; i++)
-    ck_assert_msg (ends_within (atoi (pids[i]), 5000), "process %u is left", i);
+    ck_assert_msg (ends_within (parse_pid (pids[i]), 5000), "process %u is left", i);
 }
 END_TEST
 
@@ -209,16 +215,16 @@ START_TEST (a_child_that_holds_the_pipe_is_not_waited_for)
   ck_assert (run_at (_i, (ClusterRun){ .argv = SHELL ("sleep 60 & echo $!") }, LIMIT_MS));
   ck_assert_int_lt (g_get_monotonic_time () - began, 10 * G_TIME_SPAN_SECOND);
   if (_i == IN_RESOURCE)
-    assert_survives (atoi (result.output));
+    assert_survives (parse_pid (result.output));
   else
-    ck_assert (ends_within (atoi (result.output), 5000));
+    ck_assert (ends_within (parse_pid (result.output), 5000));
 }
 END_TEST
 
 START_TEST (a_daemon_survives_the_limit)
 {
   ck_assert (!run_at (_i, (ClusterRun){ .argv = SHELL (DAEMON "wait"), .starts_daemon = TRUE }, 1500));
-  assert_survives (atoi (result.output));
+  assert_survives (parse_pid (result.output));
 }
 END_TEST
 
