@@ -147,10 +147,8 @@ add_type (GString *page, const ClusterResourceTable *table)
   g_string_append (page, ".\n" HEADINGS);
   for (const ClusterPropertySpec *spec = table->properties; spec->name != NULL; spec++)
     {
-      const ClusterSetting setting = {
-        spec->name,    spec->type, spec->fallback,          spec->min, spec->max,
-        spec->choices, spec->unit, CLUSTER_ACCESS_WRITABLE, 1,         spec->description
-      };
+      const ClusterSetting setting = { spec->name,    spec->type, spec->fallback,          spec->min,        spec->max,
+                                       spec->choices, spec->unit, CLUSTER_ACCESS_WRITABLE, spec->description };
       g_autoptr (GString) row = g_string_new ("");
 
       add_row (row, &setting, spec->flags);
