@@ -62,6 +62,8 @@ within 60 are_up n1 n2 n3
 step "the application continues from the old checkpoint, and the standbys get it"
 within 60 group_is n1 app online n1
 within 30 has_starts n1 'n1 n2 n1 n1'
+within 60 has_logged n1 'has replaced changes on node'
+on n1 cluster resource resolve-checkpoint counter /etc/app cluster --node=n2
 within 60 on n1 cluster cluster raise-level --yes
 on n1 ln -s starts /etc/app/link
 within 30 has_file n3 /etc/app/link
