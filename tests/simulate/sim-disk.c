@@ -203,6 +203,7 @@ sim_disk_lose (SimNode *self)
   self->disk = fake_disk_new ();
   self->disk->node = self->number;
   self->disk->incarnation = incarnation;
+  self->disk->level = self->sim->first_level;
   g_free (self->disk->database);
   self->disk->database = g_strdup_printf ("db%u-%u", self->number, ++self->disks);
   self->said_epoch = 0;

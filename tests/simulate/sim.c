@@ -113,6 +113,7 @@ set_up (Sim *self)
   const SimStory *story = self->story;
   g_autoptr(CsVoters) voters = cs_voters_new ();
 
+  self->first_level = (story->way & SIM_RAISE) != 0 ? CS_LEVEL_OLDEST : CS_MESSAGE_LEVEL;
   for (guint32 i = 1; i <= story->n_voters; i++)
     {
       g_autofree char *database = g_strdup_printf ("db%u-0", i);
@@ -127,7 +128,7 @@ set_up (Sim *self)
       node->number = i;
       node->disk = fake_disk_new ();
       node->disk->node = i;
-      node->disk->level = (story->way & SIM_RAISE) != 0 ? CS_LEVEL_OLDEST : CS_MESSAGE_LEVEL;
+      node->disk->level = self->first_level;
       g_free (node->disk->database);
       node->disk->database = g_strdup_printf ("db%u-0", i);
       if (i <= story->n_voters)

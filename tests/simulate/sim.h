@@ -257,6 +257,7 @@ struct _Sim
   SimLinkState links[SIM_GROUPS + 1]; /* the last is for the clone */
   SimGuest guests[SIM_N_GUESTS];
   GHashTable *disks; /* (nullable): the guests' storage, which all teams share */
+  guint first_level; /* of the protocol; no entry of the log sets it, so every new disk has it */
   SimSites *sites;   /* (nullable): with SIM_HEALTH */
 
   guint64 hash;
