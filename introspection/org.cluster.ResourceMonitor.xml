@@ -279,8 +279,7 @@
       @changed: the path of each checkpoint and, for each of its files, the relative path, mode, owner, group
         and contents
 
-      Delivers the checkpoints of a resource when they change and when the resource stops. After a stop, this
-      signal precedes the report that the resource is offline.
+      No longer sent. A monitor saves checkpoints with `SaveCheckpoint` of Ask.
     -->
     <signal name="Saved">
       <arg name="resource" type="s"/>

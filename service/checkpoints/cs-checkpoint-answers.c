@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-checkpoint-slot.h"
 #include "cs-event.h"
+#include "cs-migrate.h"
 
 /* Answers LoadCheckpoint, SaveCheckpoint and NoteCheckpoint; see org.cluster.ResourceMonitor.xml. */
 
@@ -26,6 +27,12 @@ typedef struct
   gboolean is_forced;
   gboolean is_complete; /* the transaction under way is the last one */
 } Saving;
+
+typedef struct
+{
+  CsCheckpointSlot *slot;
+  GDBusMethodInvocation *invocation;
+} Migrating;
 
 static void
 reply (GDBusMethodInvocation *invocation, GVariant *result)
@@ -73,15 +80,13 @@ load (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, gboolean is_sta
   g_variant_dict_insert (&state, "revision", "t", head->revision);
   g_variant_dict_insert (&state, "serial", "t", head->serial);
   g_variant_dict_insert (&state, "may-save", "b", cs_checkpoint_slot_may_save (self, head));
-  g_variant_dict_insert (&state, "has-head", "b", head->head_revision != 0 && head->old_files == NULL);
+  g_variant_dict_insert (&state, "has-head", "b", head->revision != 0);
   g_variant_dict_insert (&state, "is-mine", "b",
                          seen != head->serial && g_str_equal (head->node, cs_model_get_local_node_id (self->model)));
   g_variant_lookup (options, "known", "t", &known);
   falls_back = is_start && cs_checkpoint_trial_wants_fallback (self, head);
   if (known != 0 && known == head->serial && known == seen && !falls_back)
     g_variant_dict_insert (&state, "is-known", "b", TRUE);
-  else if (head->old_files != NULL)
-    g_variant_dict_insert_value (&state, "current", head->old_files);
   else if (head->serial != 0)
     add_version (self, head, &state, "current", head->current);
   if (falls_back)
@@ -98,7 +103,7 @@ begin_trial (CsCheckpointSlot *self, GVariant *options, const char *started)
   guint64 serial = 0;
 
   g_variant_lookup (options, "serial", "t", &serial);
-  if (g_str_equal (started, "current") && serial == head->serial && head->old_files == NULL)
+  if (g_str_equal (started, "current") && serial == head->serial)
     cs_checkpoint_trial_begin (self, head->current, FALSE);
   else
     cs_checkpoint_trial_begin (self, is_fallback ? head->good : digests, is_fallback);
@@ -271,7 +276,7 @@ save (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, GVariant *optio
   g_variant_unref (head->current);
   head->current = g_variant_ref_sink (cs_checkpoint_list_digests (saving->chunks));
   /* The first version of a running resource is the best one known. */
-  if (head->head_revision == 0 && resource != NULL && resource->state == CS_RESOURCE_ONLINE)
+  if (head->revision == 0 && resource != NULL && resource->state == CS_RESOURCE_ONLINE)
     {
       g_variant_unref (head->good);
       head->good = g_variant_ref (head->current);
@@ -282,6 +287,36 @@ save (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, GVariant *optio
   saving->head = g_steal_pointer (&head);
   self->is_saving = TRUE;
   save_more_cb (0, NULL, saving);
+}
+
+/* After a conflict, another node has migrated the checkpoint, or has changed it. */
+static void
+migrated_cb (guint64 index, const GError *error, gpointer user_data)
+{
+  g_autofree Migrating *migrating = user_data;
+
+  if (error == NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
+    cs_checkpoint_answer (migrating->slot, migrating->invocation);
+  else
+    g_dbus_method_invocation_return_gerror (migrating->invocation, error);
+  cs_checkpoint_slot_unref (migrating->slot);
+}
+
+/* No pass may begin before the newest files are a version. Returns: whether it has taken over @invocation */
+static gboolean
+migrate (CsCheckpointSlot *self, GDBusMethodInvocation *invocation)
+{
+  CsTree *tree = cs_model_get_tree (self->model);
+  CsTransaction *change = cs_migrate_checkpoint (tree, self->resource_id, self->path);
+  Migrating *migrating;
+
+  if (change == NULL)
+    return FALSE;
+  cs_checkpoint_store_require_list (tree, self->resource_id, change);
+  migrating = g_new (Migrating, 1);
+  *migrating = (Migrating){ g_rc_box_acquire (self), invocation };
+  cs_database_submit (self->database, change, 0, migrated_cb, migrating);
+  return TRUE;
 }
 
 /* Takes over @invocation, a call of ResourceMonitor.Ask with one of the three methods. */
@@ -300,6 +335,6 @@ cs_checkpoint_answer (CsCheckpointSlot *self, GDBusMethodInvocation *invocation)
     note (self, invocation, options);
   else if (self->is_saving && !is_start)
     g_ptr_array_add (self->waiting, invocation);
-  else
+  else if (!migrate (self, invocation))
     load (self, invocation, is_start);
 }

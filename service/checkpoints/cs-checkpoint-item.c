@@ -201,12 +201,8 @@ call_monitor (CsCheckpointSync *self,
 {
   g_autoptr (GVariant) plain = g_variant_ref_sink (self->get_config (resource->id, self->user_data)), config = NULL;
   g_auto (GVariantDict) fields = G_VARIANT_DICT_INIT (plain);
-  gboolean runs_here = cs_checkpoint_slot_is_owner (item->slots->pdata[0]) && cs_resource_is_started (resource);
   Call *call = g_new0 (Call, 1);
 
-  if (runs_here && !item->is_updated && resource->state == CS_RESOURCE_ONLINE)
-    cs_monitors_give (self->monitors, cs_order_new (CS_ORDER_UPDATE, resource->id, 0, plain));
-  item->is_updated |= !runs_here || resource->state == CS_RESOURCE_ONLINE;
   g_variant_dict_insert (&fields, "CheckpointPass", "(su@a{ss})", resource->id, mode, list_stamps (item, path));
   config = g_variant_ref_sink (g_variant_dict_end (&fields));
   call->sync = g_rc_box_acquire (self);

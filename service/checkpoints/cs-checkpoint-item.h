@@ -14,8 +14,7 @@ typedef struct
   GQueue tasks;     /* GTask; the first one is under way if @is_asked */
   gboolean is_busy; /* a call to the monitor is under way */
   gboolean is_asked;
-  gboolean is_updated; /* a running resource has been told that the level allows versions */
-  guint wait;          /* ticks until the next poll */
+  guint wait; /* ticks until the next poll */
   guint failed_calls;
 
   gint64 reload_us; /* from this monotonic time on, the resource needs a reload; 0: it needs none */

@@ -6,7 +6,6 @@
 #include "cluster-error.h"
 #include "cs-checkpoint-item.h"
 #include "cs-event.h"
-#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-monitor-wire.h"
 
@@ -239,8 +238,7 @@ cs_checkpoint_reload_advance (CsCheckpointSync *self, CsCheckpointItem *item)
 
   if (item->reload_us == 0 || item->is_reloading)
     return;
-  if (!cs_checkpoint_slot_is_owner (slot) || !cs_resource_is_started (cs_checkpoint_slot_get_resource (slot))
-      || !cs_level_is_reached (self->model, CS_LEVEL_6))
+  if (!cs_checkpoint_slot_is_owner (slot) || !cs_resource_is_started (cs_checkpoint_slot_get_resource (slot)))
     item->reload_us = 0;
   if (item->reload_us == 0 || g_get_monotonic_time () < item->reload_us || get_online (item) == NULL
       || cs_resource_is_maintained (get_online (item)) || !cs_database_has_contact (self->database))

@@ -215,8 +215,7 @@ cs_checkpoint_slot_may_save (CsCheckpointSlot *self, const CsCheckpointHead *hea
 {
   if (!cs_checkpoint_slot_is_owner (self) || yields_first_save (self, head))
     return FALSE;
-  return cs_checkpoint_slot_get_resource (self)->state == CS_RESOURCE_ONLINE || is_author (self)
-         || (head->old_files != NULL && g_str_equal (head->node, cs_model_get_local_node_id (self->model)));
+  return cs_checkpoint_slot_get_resource (self)->state == CS_RESOURCE_ONLINE || is_author (self);
 }
 
 /* Records whether this node is such an owner. */

@@ -79,9 +79,7 @@ require_unchanged (const CsCheckpointHead *self, CsTransaction *change)
 {
   g_autofree char *key = build_head_key (self);
 
-  cs_transaction_add_condition (change, CS_CONDITION_REVISION, key, NULL, self->head_revision);
-  cs_transaction_add_condition (change, CS_CONDITION_REVISION, self->old_key, NULL,
-                                self->old_files != NULL ? self->revision : 0);
+  cs_transaction_add_condition (change, CS_CONDITION_REVISION, key, NULL, self->revision);
 }
 
 CsCheckpointHead *
@@ -90,13 +88,10 @@ cs_checkpoint_head_read (CsTree *tree, const char *resource_id, const char *path
   CsCheckpointHead *self = g_new0 (CsCheckpointHead, 1);
   g_autofree char *key = NULL;
   GVariant *stored;
-  guint64 revision;
 
   self->folder = cs_checkpoint_build_folder (CS_CHECKPOINT_VERSIONS, resource_id, path);
-  self->old_key = cs_checkpoint_build_key (resource_id, path);
   key = build_head_key (self);
-  stored = look_up (tree, key, CS_CHECKPOINT_HEAD_TYPE, &self->head_revision);
-  self->revision = self->head_revision;
+  stored = look_up (tree, key, CS_CHECKPOINT_HEAD_TYPE, &self->revision);
   if (stored != NULL)
     g_variant_get (stored, "(ts@as@asb)", &self->serial, &self->node, &self->current, &self->good, &self->is_inherited);
   else
@@ -105,14 +100,6 @@ cs_checkpoint_head_read (CsTree *tree, const char *resource_id, const char *path
       self->current = g_variant_ref_sink (g_variant_new_strv (NULL, 0));
       self->good = g_variant_ref (self->current);
     }
-  stored = look_up (tree, self->old_key, CS_CHECKPOINT_SAVED_TYPE, &revision);
-  if (stored == NULL)
-    return self;
-  g_free (self->node);
-  g_variant_get (stored, "(s@" CS_CHECKPOINT_FILES_TYPE ")", &self->node, &self->old_files);
-  self->revision = revision;
-  self->serial += revision;
-  self->is_inherited = TRUE;
   return self;
 }
 
@@ -120,9 +107,7 @@ void
 cs_checkpoint_head_free (CsCheckpointHead *self)
 {
   g_free (self->folder);
-  g_free (self->old_key);
   g_free (self->node);
-  g_clear_pointer (&self->old_files, g_variant_unref);
   g_variant_unref (self->current);
   g_variant_unref (self->good);
   g_free (self);
@@ -159,7 +144,6 @@ cs_checkpoint_head_write (const CsCheckpointHead *self, CsTree *tree, GVariant *
   cs_transaction_set (
     change, key,
     g_variant_new ("(ts@as@asb)", self->serial, self->node, self->current, self->good, self->is_inherited));
-  cs_transaction_delete (change, self->old_key);
   add_digests (kept, self->current);
   add_digests (kept, self->good);
   add_digests (kept, pinned);

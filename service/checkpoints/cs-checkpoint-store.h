@@ -12,10 +12,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   char *folder;
-  char *old_key;         /* where earlier releases keep the checkpoint */
-  GVariant *old_files;   /* (nullable): what is there. It is newer than @current, because each save deletes it */
-  guint64 head_revision; /* 0: there is no head */
-  guint64 revision;      /* of the head or of @old_key, whichever was written last */
+  guint64 revision;      /* 0: there is no head */
   guint64 serial;        /* changes with the newest files; 0: nothing was saved */
   char *node;            /* the id of the node whose files these were, or "" */
   GVariant *current;     /* the digests of its chunks, `as`; empty if nothing was saved */

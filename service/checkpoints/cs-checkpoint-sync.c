@@ -6,7 +6,6 @@
 #include "cluster-error.h"
 #include "cs-checkpoint-item.h"
 #include "cs-clone.h"
-#include "cs-level.h"
 
 #define TICK_MS 1000
 
@@ -17,7 +16,7 @@ update_items (CsCheckpointSync *self)
   g_autoptr (GHashTable) items = NULL;
   GHashTable *old = self->items;
 
-  if (resources == NULL || !cs_level_is_reached (self->model, CS_LEVEL_5))
+  if (resources == NULL)
     return;
   self->is_stale = FALSE;
   self->needs_sweep = TRUE;

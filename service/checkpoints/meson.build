@@ -5,7 +5,6 @@ checkpoints_dep = declare_dependency(
   link_with: static_library('cluster-service-checkpoints', files(
     'cs-checkpoint-answers.c',
     'cs-checkpoint-item.c',
-    'cs-checkpoint-keeper.c',
     'cs-checkpoint-reload.c',
     'cs-checkpoint-slot.c',
     'cs-checkpoint-store.c',

@@ -309,16 +309,6 @@ cs_service_watch_database (CsService *self)
 }
 
 static void
-saved_cb (CsMonitors *monitors,
-          const char *resource_id,
-          const char *path,
-          GVariant   *files,
-          CsService  *self)
-{
-  cs_checkpoint_keeper_keep (self->checkpoint_keeper, resource_id, path, files);
-}
-
-static void
 quorum_lost_cb (CsMonitors *monitors,
                 const char *resource_id,
                 const char *message,
@@ -340,14 +330,12 @@ get_config_cb (const char *resource_id,
 void
 cs_service_watch_monitors (CsService *self)
 {
-  self->checkpoint_keeper = cs_checkpoint_keeper_new (self->model, self->database);
   if (CS_MONITORS_GET_CLASS (self->monitors)->is_real)
     self->checkpoint_sync = cs_checkpoint_sync_new (self->model, self->database, self->monitors, get_config_cb, self->engine);
   self->guest_list = cs_guest_list_new (self->model, self->options.state_dir);
   if (self->options.guards_units)
     self->guard_sync = cs_guard_sync_new (self->engine, self->monitors, self->options.run_dir);
   g_signal_connect_object (self->monitors, "asked", G_CALLBACK (cs_service_answer_module), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (self->monitors, "saved", G_CALLBACK (saved_cb), self, 0);
   g_signal_connect_object (self->monitors, "quorum-lost", G_CALLBACK (quorum_lost_cb), self, 0);
   g_signal_connect_object (self->monitors, "report", G_CALLBACK (report_cb), self, 0);
   g_signal_connect_object (self->monitors, "type", G_CALLBACK (type_cb), self, 0);

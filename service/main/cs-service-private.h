@@ -5,7 +5,6 @@
 #include "cs-agent-calls.h"
 #include "cs-alerts.h"
 #include "cs-bus.h"
-#include "cs-checkpoint-keeper.h"
 #include "cs-checkpoint-sync.h"
 #include "cs-cluster.h"
 #include "cs-database-calls.h"
@@ -71,7 +70,6 @@ struct _CsService
   CsRunsHere *runs_here;     /* likewise */
   CsWatchdog *watchdog;    /* NULL: this node alone */
   CsMonitors *monitors;
-  CsCheckpointKeeper *checkpoint_keeper;
   CsCheckpointSync *checkpoint_sync; /* NULL with simulated monitors */
   CsGuestList *guest_list;
   CsGuardSync *guard_sync; /* NULL unless it guards units */

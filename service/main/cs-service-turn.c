@@ -71,10 +71,8 @@ commit_cb (CsAction *action,
            gpointer  user_data)
 {
   CsService *self = user_data;
-  Commit *commit;
+  Commit *commit = g_new0 (Commit, 1);
 
-  cs_checkpoint_keeper_hurry (self->checkpoint_keeper);
-  commit = g_new0 (Commit, 1);
   commit->service = g_object_ref (self);
   commit->ticket = action->ticket;
   cs_database_submit (self->database, g_steal_pointer (&action->transaction), action->timeout_ms, commit_done, commit);

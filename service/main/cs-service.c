@@ -377,7 +377,6 @@ cs_service_close (CsService *self)
     g_signal_handlers_disconnect_by_data (self->options.driver, self);
   g_clear_object (&self->monitors);
   g_clear_pointer (&self->checkpoint_sync, cs_checkpoint_sync_free);
-  g_clear_pointer (&self->checkpoint_keeper, cs_checkpoint_keeper_free);
   g_clear_pointer (&self->guest_list, cs_guest_list_free);
   g_clear_pointer (&self->guard_sync, cs_guard_sync_free);
   if (self->database != NULL)

@@ -6,25 +6,25 @@
 G_BEGIN_DECLS
 
 /*
- * A checkpoint of a resource is a file, or a folder with what is below it, that goes where the resource goes. What was saved of it is kept in
- * /checkpoints/RESOURCE/…: the id of the node that saved it, and the files: path below the checkpoint (empty: itself), mode, owner, group,
- * content or link target. Owner and group are names, since numbers differ between machines.
+ * A checkpoint of a resource is a file, or a folder with what is below it, that goes where the resource goes. Its files are: path below the
+ * checkpoint (empty: itself), mode, owner, group, content or link target. Owner and group are names, since numbers differ between machines.
  */
 #define CS_CHECKPOINT_FILES_TYPE "a(sussay)"
+/* The saving node and the files, as releases 0.1 to 0.3 stored them; see cs_migrate_checkpoint(). */
 #define CS_CHECKPOINT_SAVED_TYPE "(s" CS_CHECKPOINT_FILES_TYPE ")"
 
-/* For a resource monitor: path, revision of what was saved (0: nothing), whether this node saved it, the files. */
+/* For a resource monitor: the paths. The other members are empty. */
 #define CS_CHECKPOINT_GIVEN_TYPE "a(stb" CS_CHECKPOINT_FILES_TYPE ")"
 
 /* The limits of one checkpoint. Names count toward its size. */
 #define CS_CHECKPOINT_BYTES_MAX (16UL * 1024 * 1024)
 #define CS_CHECKPOINT_FILES_MAX 10000
-/* The limit of what is stored as one value: a module's state, and a checkpoint below protocol level 5. */
+/* The limit of what is stored as one value, such as a module's state. */
 #define CS_CHECKPOINT_VALUE_MAX (1000UL * 1024)
 #define CS_CHECKPOINTS_MAX 16
 
 /*
- * From protocol level 5 on, a checkpoint has a folder RESOURCE/HASH below each of these two keys. They are apart from the resource's other keys, so
+ * A checkpoint has a folder RESOURCE/HASH below each of these two keys. They are apart from the resource's other keys, so
  * that no change in the history holds them.
  *
  *   VERSIONS  head           CS_CHECKPOINT_HEAD_TYPE: serial number, saving node, the current and the good version, whether an earlier release saved it

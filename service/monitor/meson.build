@@ -68,7 +68,6 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/cs-check-choice.c',
     'host/cs-checker.c',
     'host/cs-checkpoint-agent.c',
-    'host/cs-checkpoint-chunks.c',
     'host/cs-checkpoint-control.c',
     'host/cs-checkpoint-copies.c',
     'host/cs-checkpoint-files.c',

@@ -94,8 +94,8 @@ test('vendor-example', files('contained.sh'),
 )
 
 checkpoint_host_sources = []
-foreach name : ['checkpoint-agent', 'checkpoint-chunks', 'checkpoint-copies', 'checkpoint-files', 'checkpoint-merge', 'checkpoint-pass', 'checkpoint-write',
-                'checkpoint-previous', 'checkpoint-version', 'checkpoints', 'configuration-test', 'monitor-ask', 'redaction']
+foreach name : ['checkpoint-agent', 'checkpoint-copies', 'checkpoint-files', 'checkpoint-merge', 'checkpoint-pass', 'checkpoint-write',
+                'checkpoint-previous', 'checkpoint-version', 'configuration-test', 'monitor-ask', 'redaction']
   checkpoint_host_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach
 checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])

@@ -11,6 +11,7 @@
 #include "cs-checkpoint-merge.h"
 #include "cs-checkpoint-pass.h"
 #include "cs-checkpoint-store.h"
+#include "cs-migrate.h"
 #include "cs-restore-checkpoints.h"
 
 /* Passes over a checkpoint. The nodes "a" and "b" are two directories, and ask_cb() stands in for clusterd. */
@@ -425,7 +426,7 @@ read_fixture (void)
 START_TEST (the_stored_formats_are_read)
 {
   g_autoptr (CsTree) stored = read_fixture (), empty = cs_tree_new (), restored = cs_tree_new ();
-  g_autoptr (CsCheckpointHead) head = NULL, old = cs_checkpoint_head_read (stored, "r", "/etc/old.conf");
+  g_autoptr (CsCheckpointHead) head = NULL;
   g_autoptr (GVariant) chunks = NULL, files = NULL, index = NULL, base = NULL;
   g_autofree char *text = NULL, *key = NULL;
 
@@ -442,14 +443,67 @@ START_TEST (the_stored_formats_are_read)
   base = g_variant_lookup_value (cs_tree_lookup (stored, key, NULL), "base", NULL);
   index = cs_checkpoint_index_new (files);
   ck_assert (g_variant_equal (base, index));
+}
+END_TEST
 
-  ck_assert (old->is_inherited && old->serial != 0);
-  current = g_variant_ref (old->old_files);
-  serial = old->serial;
+static int
+apply (CsTransaction *change, CsTree *tree, guint64 revision)
+{
+  g_autoptr (CsApplied) applied = cs_transaction_apply (change, tree, revision, 0);
+
+  return applied->failed_condition;
+}
+
+START_TEST (a_single_value_becomes_a_version)
+{
+  g_autoptr (CsTree) tree = read_fixture ();
+  g_autoptr (CsTransaction) first = cs_migrate_checkpoint (tree, "r", "/etc/old.conf");
+  g_autoptr (CsTransaction) second = cs_migrate_checkpoint (tree, "r", "/etc/old.conf");
+  g_autoptr (CsCheckpointHead) head = NULL;
+  g_autofree char *key = NULL;
+
+  ck_assert_ptr_null (cs_migrate_checkpoint (tree, "r", "/etc/app"));
+  ck_assert_int_eq (apply (first, tree, 100), -1);
+  ck_assert_int_ne (apply (second, tree, 101), -1);
+  ck_assert_ptr_null (cs_migrate_checkpoint (tree, "r", "/etc/old.conf"));
+  head = cs_checkpoint_head_read (tree, "r", "/etc/old.conf");
+  ck_assert (head->is_inherited && head->serial != 0);
+  ck_assert_str_eq (head->node, "1");
+  key = g_strconcat (head->folder, "/nodes/1", NULL);
+  ck_assert (g_variant_lookup (cs_tree_lookup (tree, key, NULL), "is-author", "b", NULL));
+  current = cs_checkpoint_head_dup_chunks (head, tree, head->current);
+  serial = head->serial;
   if (geteuid () != 0) /* the file belongs to root */
     return;
   ck_assert (run (&b, CS_CHECKPOINT_POLL));
   shell ("[ $(cat b) = old ] && [ $(stat -c %a b) = 600 ]");
+}
+END_TEST
+
+/* It has the largest size that was stored, and replaces a version in chunks. */
+START_TEST (a_single_value_is_newer_than_chunks)
+{
+  g_autoptr (CsTree) tree = read_fixture ();
+  g_autofree char *key = cs_checkpoint_build_key ("r", "/etc/app");
+  g_autofree char *text = g_strnfill (CS_CHECKPOINT_VALUE_MAX - 100, 'x');
+  g_autoptr (GVariant) files =
+    g_variant_ref_sink (g_variant_new_parsed ("[('', uint32 33152, 'root', 'root', %^ay)]", text));
+  g_autoptr (CsCheckpointHead) before = cs_checkpoint_head_read (tree, "r", "/etc/app"), after = NULL;
+  g_autoptr (GVariant) chunks = NULL, joined = NULL;
+  g_autoptr (CsTransaction) change = NULL;
+  g_autofree char *record_key = g_strconcat (before->folder, "/nodes/2", NULL);
+
+  cs_tree_set (tree, key, g_variant_new ("(s@" CS_CHECKPOINT_FILES_TYPE ")", "2", files), 50);
+  change = cs_migrate_checkpoint (tree, "r", "/etc/app");
+  ck_assert_int_eq (apply (change, tree, 100), -1);
+  after = cs_checkpoint_head_read (tree, "r", "/etc/app");
+  chunks = cs_checkpoint_head_dup_chunks (after, tree, after->current);
+  joined = cs_checkpoint_chunks_join (chunks);
+  ck_assert_uint_gt (g_variant_n_children (chunks), 1);
+  ck_assert (g_variant_equal (joined, files));
+  ck_assert (g_variant_equal (after->good, before->good));
+  ck_assert_uint_eq (after->serial, before->serial + 50);
+  ck_assert (g_variant_lookup (cs_tree_lookup (tree, record_key, NULL), "serial", "t", NULL));
 }
 END_TEST
 
@@ -484,6 +538,8 @@ main (int argc, char **argv)
   tcase_add_test (tcase, a_fallback_that_does_not_help_is_undone);
   tcase_add_test (tcase, a_small_edit_is_a_small_transaction_and_the_total_is_limited);
   tcase_add_loop_test (tcase, the_stored_formats_are_read, 0, 2);
+  tcase_add_test (tcase, a_single_value_becomes_a_version);
+  tcase_add_test (tcase, a_single_value_is_newer_than_chunks);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_NORMAL);

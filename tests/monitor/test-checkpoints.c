@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "cs-checkpoint-files.h"
-#include "cs-checkpoints.h"
 
 /* Files that follow a resource. Two nodes are two folders: what was read in one is written in the other. */
 
@@ -188,90 +187,6 @@ START_TEST (what_is_too_large_is_refused)
 }
 END_TEST
 
-/* As clusterd gives it: one checkpoint, with what was saved. */
-static void
-give (CsCheckpoints *checkpoints,
-      const char    *path,
-      guint64        revision,
-      gboolean       is_own,
-      GVariant      *files)
-{
-  g_autoptr(GVariant) given = NULL;
-  GVariantBuilder builder;
-
-  g_variant_builder_init (&builder, G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
-  g_variant_builder_add (&builder, "(stb@" CS_CHECKPOINT_FILES_TYPE ")", path, revision, is_own,
-                         files != NULL ? files : g_variant_new_array (G_VARIANT_TYPE ("(sussay)"), NULL, 0));
-  given = g_variant_ref_sink (g_variant_builder_end (&builder));
-  cs_checkpoints_give (checkpoints, given);
-}
-
-/* Whether there was something to save; @files: what. */
-static gboolean
-look (CsCheckpoints  *checkpoints,
-      gboolean        is_last,
-      GVariant      **files)
-{
-  g_autoptr(GPtrArray) problems = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GVariant) changed = cs_checkpoints_look (checkpoints, is_last, problems);
-
-  ck_assert_msg (problems->len == 0, "%s", problems->len > 0 ? (char *) problems->pdata[0] : "");
-  if (changed != NULL && files != NULL)
-    g_variant_get_child (changed, 0, "(s@" CS_CHECKPOINT_FILES_TYPE ")", NULL, files);
-  return changed != NULL;
-}
-
-START_TEST (a_file_is_saved_when_it_changes_and_goes_with_its_resource)
-{
-  g_autofree char *path = path_of ("conf");
-  CsCheckpoints *first = cs_checkpoints_new (), *second = cs_checkpoints_new ();
-  g_autoptr(GVariant) files = NULL;
-  g_autoptr(GError) error = NULL;
-
-  write_text ("conf", "one", 0640);
-  give (first, path, 0, FALSE, NULL);
-  ck_assert (!look (first, FALSE, NULL)); /* the resource does not run here */
-  ck_assert (cs_checkpoints_restore (first, &error));
-  ck_assert (look (first, FALSE, NULL));
-  ck_assert (!look (first, FALSE, NULL));
-  write_text ("conf", "two", 0640);
-  ck_assert (look (first, TRUE, &files));
-  write_text ("conf", "edited where the resource is not", 0640);
-  ck_assert (!look (first, FALSE, NULL));
-
-  give (second, path, 7, FALSE, files);
-  ck_assert (cs_checkpoints_restore (second, &error));
-  ck_assert_text ("conf", "two");
-  ck_assert (look (second, FALSE, NULL)); /* from now on it is this node's */
-  cs_checkpoints_free (first);
-  cs_checkpoints_free (second);
-}
-END_TEST
-
-START_TEST (a_restart_in_place_keeps_what_was_changed_here)
-{
-  g_autofree char *path = path_of ("conf");
-  CsCheckpoints *checkpoints = cs_checkpoints_new ();
-  g_autoptr(GVariant) files = NULL;
-  g_autoptr(GError) error = NULL;
-
-  write_text ("conf", "saved", 0600);
-  give (checkpoints, path, 0, FALSE, NULL);
-  ck_assert (cs_checkpoints_restore (checkpoints, &error));
-  ck_assert (look (checkpoints, TRUE, &files));
-  write_text ("conf", "newer", 0600);
-  give (checkpoints, path, 3, TRUE, files);
-  ck_assert (cs_checkpoints_restore (checkpoints, &error));
-  ck_assert_text ("conf", "newer");
-  ck_assert (look (checkpoints, FALSE, NULL));
-
-  g_unlink (path); /* gone is not changed: what was saved last comes back */
-  ck_assert (cs_checkpoints_restore (checkpoints, &error));
-  ck_assert_text ("conf", "newer");
-  cs_checkpoints_free (checkpoints);
-}
-END_TEST
-
 /* Every folder down to here must be safe, as on a node. */
 static gboolean
 is_place_safe (void)
@@ -283,32 +198,11 @@ is_place_safe (void)
   return text != NULL || strstr (error->message, g_strerror (ENOENT)) != NULL;
 }
 
-START_TEST (what_was_never_saved_is_kept)
-{
-  g_autofree char *path = path_of ("conf");
-  CsCheckpoints *checkpoints = cs_checkpoints_new ();
-  g_autoptr(GVariant) files = NULL;
-
-  write_text ("conf", "stock", 0600);
-  files = cs_checkpoint_files_read (path, NULL);
-  for (guint revision = 1; revision <= 2; revision++)
-    {
-      write_text ("conf", revision == 1 ? "the only copy" : "later", 0600);
-      give (checkpoints, path, revision, FALSE, files);
-      ck_assert (cs_checkpoints_restore (checkpoints, NULL));
-      ck_assert_text ("conf", "stock");
-      ck_assert_text (".conf.before-cluster", "the only copy");
-    }
-  cs_checkpoints_free (checkpoints);
-}
-END_TEST
-
 int
 main (void)
 {
   const TTest *const tests[] = { a_folder_becomes_what_it_was_elsewhere, what_others_could_redirect_is_refused, what_is_too_large_is_refused,
-                                 a_file_is_saved_when_it_changes_and_goes_with_its_resource, a_restart_in_place_keeps_what_was_changed_here,
-                                 what_was_never_saved_is_kept, links_are_stored_and_never_followed, a_name_cannot_leave_the_checkpoint,
+                                 links_are_stored_and_never_followed, a_name_cannot_leave_the_checkpoint,
                                  an_edit_after_the_read_is_not_overwritten };
   Suite *suite;
   TCase *tcase;

@@ -29,32 +29,6 @@
 
 /* The configuration that a resource monitor gets with an order. */
 
-/* Lists the checkpoints for the monitor. A start needs them @with_files, because it may have to restore them. */
-GVariant *
-cs_resource_config_list_checkpoints (CsEngine *self, CsResource *resource, gboolean with_files)
-{
-  g_autofree const char **paths = cs_properties_get_strv (&resource->properties, CS_RESOURCE_CHECKPOINTS);
-  GVariantBuilder builder;
-
-  g_variant_builder_init (&builder, G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
-  for (guint i = 0; paths[i] != NULL; i++)
-    {
-      g_autofree char *key = cs_checkpoint_build_key (resource->id, paths[i]);
-      guint64 revision = 0;
-      GVariant *saved = with_files ? cs_tree_lookup (cs_model_get_tree (self->model), key, &revision) : NULL;
-      g_autoptr (GVariant) files = NULL;
-      const char *node = "";
-
-      if (saved != NULL && g_variant_is_of_type (saved, G_VARIANT_TYPE (CS_CHECKPOINT_SAVED_TYPE)))
-        g_variant_get (saved, "(&s@" CS_CHECKPOINT_FILES_TYPE ")", &node, &files);
-      else
-        files = g_variant_ref_sink (g_variant_new_array (G_VARIANT_TYPE ("(sussay)"), NULL, 0));
-      g_variant_builder_add (&builder, "(stb@" CS_CHECKPOINT_FILES_TYPE ")", paths[i], saved != NULL ? revision : 0,
-                             g_str_equal (node, cs_model_get_local_node_id (self->model)), files);
-    }
-  return g_variant_builder_end (&builder);
-}
-
 /* Whether a checkpoint of @resource has a good version that differs from its current one. */
 gboolean
 cs_resource_config_has_fallback (CsEngine *self, CsResource *resource)
@@ -164,10 +138,16 @@ add_declarations (CsEngine *self, CsResource *resource, GVariantBuilder *config)
     }
 }
 
+/* The monitors of release 0.5 need both keys, in this form. */
 static void
-add_checkpoints (CsEngine *self, CsResource *resource, gboolean is_start, GVariantBuilder *config)
+add_checkpoints (CsResource *resource, GVariantBuilder *config)
 {
-  cs_dictionary_add (config, "Checkpoints", cs_resource_config_list_checkpoints (self, resource, is_start));
+  g_autofree const char **paths = cs_properties_get_strv (&resource->properties, CS_RESOURCE_CHECKPOINTS);
+  GVariantBuilder given = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
+
+  for (guint i = 0; paths[i] != NULL; i++)
+    g_variant_builder_add (&given, "(stb" CS_CHECKPOINT_FILES_TYPE ")", paths[i], (guint64) 0, FALSE, NULL);
+  cs_dictionary_add (config, "Checkpoints", g_variant_builder_end (&given));
   cs_dictionary_add (config, "CheckpointVersions", g_variant_new_boolean (TRUE));
 }
 
@@ -224,7 +204,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     &config, "Maintenance",
     g_variant_new_boolean (cs_resource_is_maintained (resource) || cs_doubt_awaits_check (self, resource)));
   if (g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_CHECKPOINTS)) > 0)
-    add_checkpoints (self, resource, is_start, &config);
+    add_checkpoints (resource, &config);
   if (cs_engine_resource_run (resource)->remains == CS_REMAINS_CONFIRMED)
     cs_dictionary_add (&config, "Confirmed", g_variant_new_boolean (TRUE));
   if (is_start && resource->group != NULL)

@@ -5,7 +5,6 @@
 
 G_BEGIN_DECLS
 
-GVariant *cs_resource_config_list_checkpoints (CsEngine *self, CsResource *resource, gboolean with_files);
 gboolean cs_resource_config_has_fallback (CsEngine *self, CsResource *resource);
 GVariant *cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start);
 

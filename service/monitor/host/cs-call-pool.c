@@ -487,7 +487,6 @@ cs_call_free (CsCall *self)
   g_free (self->verb);
   g_clear_pointer (&self->input, g_variant_unref);
   g_clear_pointer (&self->output, g_variant_unref);
-  g_clear_pointer (&self->problems, g_ptr_array_unref);
   g_clear_error (&self->error);
   g_free (self);
 }

@@ -64,8 +64,7 @@ typedef struct
  * @copy: what `migrate_settle` found
  * @is_quiet: it has found nothing that would be new: nobody waits to hear of it
  * @error: (nullable): why it failed
- * @output: (nullable): of a control; of a look and of a stop: the checkpoints to save
- * @problems: (nullable) (element-type utf8): of a look and of a stop: what cannot be saved
+ * @output: (nullable): of a control
  * @place: (nullable): in the queue, while it waits for a thread; under the pool's lock, as what follows
  * @began: when it got a thread, monotonic microseconds
  * @name: the entry point that runs now, %NULL between two
@@ -97,7 +96,6 @@ struct _CsCall
   gboolean is_quiet;
   GError *error;
   GVariant *output;
-  GPtrArray *problems;
 
   CsCallPool *pool;
   CsQueuePlace *place;

@@ -26,7 +26,6 @@ gboolean  cs_checkpoint_files_is_tree    (GVariant *files);
 GVariant *cs_checkpoint_files_localize   (const char *path, GVariant *files, GError **error);
 gboolean  cs_checkpoint_files_update     (const char *path, GVariant *present, GVariant *files, GError **error);
 gboolean  cs_checkpoint_files_write      (const char *path, GVariant *files, GError **error);
-gboolean  cs_checkpoint_files_keep       (const char *path, GVariant *files, GError **error);
 char     *cs_checkpoint_files_keep_copy  (const char *path, const char *directory, GError **error);
 char     *cs_checkpoint_files_set_aside  (const char *path, GError **error);
 

@@ -8,7 +8,8 @@
 #include "cs-checkpoint-merge.h"
 #include "cs-checkpoint-version.h"
 
-/* Fills the empty @self with the version @key of @state, the reply to LoadCheckpoint, if it has one. */
+/* Fills the empty @self with the version @key of @state, the reply to LoadCheckpoint, if it has one. The clusterd of
+ * release 0.5 can reply with files in place of chunks. */
 gboolean
 cs_checkpoint_version_init (CsCheckpointVersion *self,
                             const char *path,

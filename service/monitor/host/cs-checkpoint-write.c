@@ -447,18 +447,3 @@ cs_checkpoint_files_set_aside (const char *path, GError **error)
   cs_checkpoint_fail (error, path, g_strerror (errno));
   return NULL;
 }
-
-/* Below protocol level 5: keeps a copy of @path before it is first overwritten with @files. Returns: whether it may be
- */
-gboolean
-cs_checkpoint_files_keep (const char *path, GVariant *files, GError **error)
-{
-  g_autofree char *kept = build_first_copy_path (path);
-  g_autoptr (GVariant) own = g_file_test (kept, G_FILE_TEST_EXISTS) ? NULL : cs_checkpoint_files_read (path, NULL);
-  g_autofree char *copy = NULL;
-
-  if (own == NULL || cs_checkpoint_files_equal (own, files))
-    return TRUE;
-  copy = cs_checkpoint_files_keep_copy (path, NULL, error);
-  return copy != NULL;
-}

@@ -103,14 +103,6 @@ refuse_online (CsCall                *call,
   call->result = result;
 }
 
-static void
-look (CsCall   *call,
-      gboolean  is_last)
-{
-  call->problems = g_ptr_array_new_with_free_func (g_free);
-  call->output = cs_checkpoints_look (call->instance->checkpoints, is_last, call->problems);
-}
-
 /**
  * cs_entry_online:
  * @call: the call
@@ -215,32 +207,19 @@ cs_entry_terminate (CsCall *call)
  * cs_entry_kill:
  * @call: the call
  *
- * Kills what is left of the resource's processes, and reads its checkpoints as they are then. It fails while one is there: that may still finish a write.
+ * Kills what is left of the resource's processes, and saves its checkpoints as they are then. It fails while one is there: that may still finish a write.
  */
 void
 cs_entry_kill (CsCall *call)
 {
   cluster_process_tree_kill (call->instance->resource);
   cs_checkpoints_save_last (call->instance->checkpoints, call->run == cs_entry_terminate ? LAST_SAVE_MS : 0);
-  look (call, TRUE);
   if (cluster_process_tree_is_empty (call->instance->resource))
     return;
   call->result = CLUSTER_RESOURCE_FAILED;
   g_clear_error (&call->error);
   g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the resource's processes were killed but have not exited; they are blocked on an unresponsive device or file "
                                                                             "server"));
-}
-
-/**
- * cs_entry_look:
- * @call: the call
- *
- * Reads the checkpoints that were changed.
- */
-void
-cs_entry_look (CsCall *call)
-{
-  look (call, FALSE);
 }
 
 /**

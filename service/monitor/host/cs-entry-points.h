@@ -11,7 +11,6 @@ void cs_entry_online       (CsCall *call);
 void cs_entry_offline      (CsCall *call);
 void cs_entry_terminate    (CsCall *call);
 void cs_entry_kill         (CsCall *call);
-void cs_entry_look         (CsCall *call);
 void cs_entry_check        (CsCall *call);
 void cs_entry_close        (CsCall *call);
 void cs_entry_cancel       (CsCall *call);

@@ -80,8 +80,6 @@ struct _CsHosted
   gint64                 looks_alive_due;
   gint64                 is_alive_due;
   gboolean               is_unconfirmed;    /* its start is to be checked, and that check has not ended yet */
-  gint64                 look_due;          /* at its checkpoints */
-  gboolean               is_looking;
   char                  *suspicion;         /* (owned) (nullable): check at once */
 
   GMutex                 lock;              /* guards what is below: set by the module's threads */
@@ -122,8 +120,6 @@ void      cs_hosted_unwatch         (CsHosted *self);
 void      cs_hosted_check           (CsHosted *self,
                                      gboolean  is_quick);
 void      cs_hosted_begin_pending   (CsHosted *self);
-void      cs_hosted_tell_saved      (CsHosted *self,
-                                     CsCall   *call);
 
 /* cs-hosted-checks.c: HealthCheck and CheckCommand */
 gboolean   cs_hosted_checks_begin     (CsHosted *self);

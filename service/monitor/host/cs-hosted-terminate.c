@@ -16,7 +16,6 @@ terminated_cb (CsCall   *call,
 {
   CsHosted *self = user_data;
 
-  cs_hosted_tell_saved (self, call);
   self->terminate_call = NULL;
   cs_hosted_finish_terminate (self);
   cs_hosted_unref (self);

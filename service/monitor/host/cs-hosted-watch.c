@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-process-private.h"
-#include "cs-checkpoint.h"
 #include "cs-entry-points.h"
 #include "cs-hosted-private.h"
 
@@ -127,7 +126,6 @@ cs_hosted_apply_config (CsHosted *self)
   ClusterResource *resource = self->instance.resource;
   g_auto(GVariantDict) config = G_VARIANT_DICT_INIT (self->config); /* a lookup in the variant would decode every entry again */
   g_autoptr(GVariant) private_values = g_variant_dict_lookup_value (&config, "Private", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) checkpoints = g_variant_dict_lookup_value (&config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
   g_autoptr(GVariant) clone = g_variant_dict_lookup_value (&config, "Clone", G_VARIANT_TYPE_VARDICT);
   gboolean was_maintained = self->is_maintained;
   gboolean is_maintained = FALSE;
@@ -135,8 +133,7 @@ cs_hosted_apply_config (CsHosted *self)
   set_frozen (self, g_variant_dict_contains (&config, "Frozen"));
   g_variant_dict_lookup (&config, "Maintenance", "b", &is_maintained);
   cluster_resource_set_clone (resource, clone);
-  cs_checkpoints_give (self->instance.checkpoints, checkpoints);
-  cs_checkpoints_delegate (self->instance.checkpoints, self->context->checkpoints, resource->id, self->config);
+  cs_checkpoints_configure (self->instance.checkpoints, self->config);
   self->is_maintained = is_maintained;
   if (is_maintained || was_maintained)
     g_atomic_int_set (&self->instance.resource->maintained_until_s, is_maintained ? G_MAXINT : (int) (g_get_monotonic_time () / G_USEC_PER_SEC) + 1);
@@ -184,8 +181,6 @@ cs_hosted_watch (CsHosted *self)
 
   self->looks_alive_due = next_quick (self, now + (gint64) (self->looks_alive_ms * 1000.0 * part));
   self->is_alive_due = next_thorough (self, now, part);
-  self->look_due = cs_checkpoints_has_any (self->instance.checkpoints) ? now : G_MAXINT64;
-  cs_hosted_wake_at (self, self->look_due);
   cs_hosted_await_check (self);
 }
 
@@ -327,52 +322,6 @@ tick_pending (CsHosted *self,
   return self->is_checkpoint_due ? MIN (self->pending_deadline, self->checkpoint_told + CHECKPOINT_US) : self->pending_deadline;
 }
 
-/**
- * cs_hosted_tell_saved:
- * @self: a resource
- * @call: a look at its checkpoints, or a stop, that has returned
- *
- * Tells clusterd what is to be saved, before it hears that the resource has stopped.
- */
-void
-cs_hosted_tell_saved (CsHosted *self,
-                      CsCall   *call)
-{
-  for (guint i = 0; call->problems != NULL && i < call->problems->len; i++)
-    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("cannot save a checkpoint: %s"), (const char *) call->problems->pdata[i]);
-  if (call->output != NULL)
-    self->context->saved (self->instance.resource->id, call->output, self->context->user_data);
-}
-
-static void
-looked_cb (CsCall   *call,
-           gpointer  user_data)
-{
-  CsHosted *self = user_data;
-
-  self->is_looking = FALSE;
-  cs_hosted_tell_saved (self, call);
-  cs_hosted_unref (self);
-}
-
-/* Beside whatever else is under way: nothing of the module is called. */
-static gint64
-tick_checkpoints (CsHosted *self,
-                  gint64    now)
-{
-  if (self->state != CS_RESOURCE_ONLINE || self->look_due == G_MAXINT64)
-    return G_MAXINT64;
-  if (now < self->look_due)
-    return self->look_due;
-  self->look_due = now + CS_CHECKPOINTS_LOOK_US;
-  if (!self->is_looking)
-    {
-      self->is_looking = TRUE;
-      cs_call_pool_run (self->context->calls, cs_hosted_new_call (self, cs_entry_look, looked_cb));
-    }
-  return self->look_due;
-}
-
 /* A new clusterd does not know under which role the resource was frozen, so its first update would thaw it. */
 void
 cs_hosted_end_if_frozen (CsHosted *self)
@@ -399,10 +348,6 @@ cs_hosted_repeat (CsHosted *self)
     cs_hosted_report_health (self->instance.resource);
   cs_hosted_forget_role_orders (self);
   cs_hosted_forget_migration_orders (self);
-  if (!cs_checkpoints_has_any (self->instance.checkpoints))
-    return;
-  cs_checkpoints_repeat (self->instance.checkpoints);
-  self->look_due = MIN (self->look_due, g_get_monotonic_time ());
 }
 
 static void
@@ -419,7 +364,7 @@ tick_checks (CsHosted *self,
     cs_hosted_await_check (self);
 }
 
-/* Does what is due: checks, timeouts, a look at the checkpoints. */
+/* Does what is due: checks and timeouts. */
 static void
 tick_cb (gpointer user_data,
          gint64   now)
@@ -433,10 +378,7 @@ tick_cb (gpointer user_data,
   else if (self->pending_deadline != 0)
     cs_hosted_wake_at (self, tick_pending (self, now));
   else
-    {
-      tick_checks (self, now);
-      cs_hosted_wake_at (self, tick_checkpoints (self, now));
-    }
+    tick_checks (self, now);
 }
 
 /* Examines the resource's timeouts and checks at @time (monotonic microseconds) or earlier. %G_MAXINT64 means never. */

@@ -202,7 +202,6 @@ late_killed_cb (CsCall   *call,
 {
   CsHosted *self = user_data;
 
-  cs_hosted_tell_saved (self, call);
   if (call->error != NULL)
     cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, call->error->message);
   else if (!self->is_terminating)
@@ -264,7 +263,6 @@ cs_hosted_operated (CsCall   *call,
   CsHosted *self = user_data;
   gboolean is_direct_stop = call->run == cs_entry_offline && call->result == CLUSTER_RESOURCE_DONE;
 
-  cs_hosted_tell_saved (self, call);
   cs_hosted_excuse_wait (self);
   self->call = NULL;
   self->is_operation = FALSE;
@@ -353,7 +351,7 @@ cs_hosted_new (const CsHostedContext      *context,
   self->config = config != NULL ? g_variant_ref_sink (config) : NULL;
   self->instance.table = table;
   self->instance.resource = cs_hosted_new_resource (self, id);
-  self->instance.checkpoints = cs_checkpoints_new ();
+  self->instance.checkpoints = cs_checkpoints_new (context->checkpoints, id);
   self->state = CS_RESOURCE_OFFLINE;
   self->sources = g_ptr_array_new ();
   g_mutex_init (&self->lock);

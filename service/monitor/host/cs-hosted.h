@@ -25,10 +25,9 @@ typedef struct _CsHosted CsHosted;
  * @run_directory: for records of processes
  * @uplink: (nullable): the connection to clusterd, for cs_monitor_ask()
  * @configuration: the part of the reviews that compares files, packages and users
- * @checkpoints: keeps the checkpoints from protocol level 5 on
+ * @checkpoints: restores and saves the checkpoints
  * @report: (transfer full): tells clusterd
  * @quorum_lost: a quorum device was lost
- * @saved: checkpoints that were changed, %CS_CHECKPOINTS_CHANGED_TYPE
  * @closed: the resource was closed and is to be freed
  * @user_data: for all of them
  *
@@ -45,7 +44,6 @@ typedef struct
   CsCheckpointAgent *checkpoints;
   void (*report) (CsReport *report, gpointer user_data);
   void (*quorum_lost) (const char *resource_id, const char *message, gpointer user_data);
-  void (*saved) (const char *resource_id, GVariant *changed, gpointer user_data);
   void (*closed) (CsHosted *hosted, gpointer user_data);
   gpointer user_data;
 } CsHostedContext;

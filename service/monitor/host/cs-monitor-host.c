@@ -85,14 +85,6 @@ quorum_lost_cb (const char *resource_id,
 }
 
 static void
-saved_cb (const char *resource_id,
-          GVariant   *changed,
-          gpointer    user_data)
-{
-  emit (user_data, "Saved", g_variant_new ("(s@" CS_CHECKPOINTS_CHANGED_TYPE ")", resource_id, changed));
-}
-
-static void
 leave_if_empty (CsMonitorHost *self)
 {
   if (self->is_leaving && g_hash_table_size (self->hosted) == 0)
@@ -474,7 +466,6 @@ cs_monitor_host_run (const CsTypeDescriptor *descriptor,
     .checkpoints = cs_checkpoint_agent_new (run_directory, &self->uplink),
     .report = report_cb,
     .quorum_lost = quorum_lost_cb,
-    .saved = saved_cb,
     .closed = closed_cb,
     .user_data = self,
   };

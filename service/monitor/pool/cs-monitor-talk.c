@@ -5,7 +5,6 @@
 
 #include "cluster-error.h"
 #include "cluster-interface-info.h"
-#include "cs-checkpoint.h"
 #include "cs-monitor-private.h"
 #include "cs-monitor-wire.h"
 
@@ -111,26 +110,6 @@ take_deadlock (CsMonitor *self,
 }
 
 static void
-take_saved (CsMonitor *self,
-            GVariant  *parameters)
-{
-  g_autoptr(GVariant) changed = NULL;
-  const char *id;
-
-  if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(sa(s" CS_CHECKPOINT_FILES_TYPE "))")))
-    return;
-  g_variant_get (parameters, "(&s@a(s" CS_CHECKPOINT_FILES_TYPE "))", &id, &changed);
-  for (gsize i = 0; self->events != NULL && i < g_variant_n_children (changed); i++)
-    {
-      g_autoptr(GVariant) files = NULL;
-      const char *path;
-
-      g_variant_get_child (changed, i, "(&s@" CS_CHECKPOINT_FILES_TYPE ")", &path, &files);
-      self->events->saved (self, id, path, files, self->user_data);
-    }
-}
-
-static void
 signal_cb (GDBusConnection *connection,
            const char      *sender,
            const char      *path,
@@ -150,8 +129,6 @@ signal_cb (GDBusConnection *connection,
   if (g_str_equal (signal, "Reported") || g_str_equal (signal, "RolesReported") || g_str_equal (signal, "HealthReported")
       || g_str_equal (signal, "Checked") || g_str_equal (signal, "Diagnosed") || g_str_equal (signal, "MigrationReported") || g_str_equal (signal, "Probed"))
     take_reports (self, parameters);
-  else if (g_str_equal (signal, "Saved"))
-    take_saved (self, parameters);
   else if (g_str_equal (signal, "Deadlocked"))
     take_deadlock (self, parameters);
   else if (g_str_equal (signal, "QuorumLost") && g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(ss)")))

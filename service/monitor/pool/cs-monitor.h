@@ -21,7 +21,6 @@ G_DECLARE_FINAL_TYPE (CsMonitor, cs_monitor, CS, MONITOR, GObject)
  * @attached: it answers; @types `aa{sv}`, @held `a(stus)`, @problem empty unless its module could not be used
  * @reported: one report, checked
  * @quorum_lost: a quorum device was lost
- * @saved: a checkpoint of a resource was changed: its path, and its files, %CS_CHECKPOINT_FILES_TYPE
  * @asked: a module has called Ask; takes over the invocation
  * @list_held: ids of the resources it may have something running for
  * @gone: its process and all of its resources' processes are gone; @culprit (nullable): the call to blame. With @error something may be left:
@@ -32,7 +31,6 @@ typedef struct
   void (*attached) (CsMonitor *monitor, GVariant *types, GVariant *held, const char *problem, gpointer user_data);
   void (*reported) (CsMonitor *monitor, CsReport *report, gpointer user_data);
   void (*quorum_lost) (CsMonitor *monitor, const char *resource_id, const char *message, gpointer user_data);
-  void (*saved) (CsMonitor *monitor, const char *resource_id, const char *path, GVariant *files, gpointer user_data);
   void (*asked) (CsMonitor *monitor, GDBusMethodInvocation *invocation, gpointer user_data);
   GStrv (*list_held) (CsMonitor *monitor, gpointer user_data);
   void (*gone) (CsMonitor *monitor, const char *message, const CsCallCulprit *culprit, const GError *error, gpointer user_data);

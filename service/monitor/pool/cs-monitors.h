@@ -23,7 +23,6 @@ G_BEGIN_DECLS
  *  - `types-known` (): every type found at the start has been given by `type`; once
  *  - `quorum-lost` (const char *resource_id, const char *message): the defence of a quorum device failed
  *  - `asked` (GDBusMethodInvocation *): a module has called ResourceMonitor.Ask; the one handler takes over the invocation
- *  - `saved` (const char *resource_id, const char *path, GVariant *files): a checkpoint of a resource was changed, see cs-checkpoint.h
  */
 #define CS_TYPE_MONITORS (cs_monitors_get_type ())
 G_DECLARE_DERIVABLE_TYPE (CsMonitors, cs_monitors, CS, MONITORS, GObject)

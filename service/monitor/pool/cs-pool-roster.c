@@ -251,19 +251,6 @@ asked_cb (CsMonitor             *monitor,
     g_dbus_method_invocation_return_error_literal (invocation, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD, "Ask");
 }
 
-static void
-saved_cb (CsMonitor  *monitor,
-          const char *resource_id,
-          const char *path,
-          GVariant   *files,
-          gpointer    user_data)
-{
-  CsPoolMember *member = user_data;
-
-  if (is_held_by (member, resource_id))
-    g_signal_emit_by_name (member->pool, "saved", resource_id, path, files);
-}
-
 static GStrv
 list_held_cb (CsMonitor *monitor,
               gpointer   user_data)
@@ -328,7 +315,6 @@ const CsMonitorEvents cs_pool_member_events = {
   .attached = attached_cb,
   .reported = reported_cb,
   .quorum_lost = quorum_lost_cb,
-  .saved = saved_cb,
   .asked = asked_cb,
   .list_held = list_held_cb,
   .gone = gone_cb,
