@@ -134,6 +134,17 @@ admin_property_get_field (AdminProperty *self)
   return self->field;
 }
 
+/* Replaces the default of a property that nobody has edited. A floating @fallback is taken over. */
+void
+admin_property_set_fallback (AdminProperty *self,
+                             GVariant      *fallback)
+{
+  g_clear_pointer (&self->field->fallback, g_variant_unref);
+  self->field->fallback = g_variant_ref_sink (fallback);
+  if (admin_property_get_n_objects (self) > 0)
+    show_before (self);
+}
+
 /**
  * admin_property_get_text:
  * @self: a property

@@ -12,6 +12,8 @@ G_DECLARE_FINAL_TYPE (AdminProperty, admin_property, ADMIN, PROPERTY, GObject)
 
 AdminProperty    *admin_property_new           (AdminField *field);
 const AdminField *admin_property_get_field     (AdminProperty *self);
+void              admin_property_set_fallback  (AdminProperty *self,
+                                                GVariant      *fallback);
 const char       *admin_property_get_text      (AdminProperty *self);
 const char       *admin_property_get_problem   (AdminProperty *self);
 GVariant         *admin_property_get_value     (AdminProperty *self);

@@ -29,6 +29,7 @@ admin_editor_new_draft (AdminConnection     *connection,
   self->parent = g_strdup (cluster_object_get_path (parent));
   self->type = type != NULL ? g_strdup (cluster_object_get_name (CLUSTER_OBJECT (type))) : NULL;
   self->form = admin_form_new_draft (kind, declared, type != NULL ? cluster_resource_type_get_display_name (type) : "");
+  admin_editor_take_defaults (self, type);
   admin_editor_follow (self);
   return self;
 }

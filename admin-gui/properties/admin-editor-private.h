@@ -29,6 +29,8 @@ struct _AdminEditor
 };
 
 void           admin_editor_follow      (AdminEditor *self);
+void           admin_editor_take_defaults (AdminEditor         *self,
+                                           ClusterResourceType *type);
 ClusterObject *admin_editor_find_object (AdminEditor *self,
                                          const char  *path);
 void           admin_editor_set_busy    (AdminEditor *self,

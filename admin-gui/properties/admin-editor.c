@@ -275,6 +275,18 @@ find_type (GListModel *objects)
   return type;
 }
 
+/* The default of SafeWithoutFencing depends on the @type (nullable). Call this before the form is shown. */
+void
+admin_editor_take_defaults (AdminEditor         *self,
+                            ClusterResourceType *type)
+{
+  g_autoptr(GVariant) traits = type != NULL ? cluster_object_get_value (CLUSTER_OBJECT (type), "Traits") : NULL;
+  AdminProperty *property = admin_form_find (self->form, "SafeWithoutFencing");
+
+  if (property != NULL && traits != NULL && g_variant_lookup (traits, "SafeWithoutFencing", "&s", NULL))
+    admin_property_set_fallback (property, g_variant_new_string ("auto"));
+}
+
 /*
  * admin_editor_follow:
  * @self: an editor with its form and its connection
@@ -314,6 +326,7 @@ admin_editor_new (AdminConnection *connection,
   self->connection = g_object_ref (connection);
   self->client = g_object_ref (cluster_object_get_client (first));
   self->form = admin_form_new (get_kind (first), declared, type != NULL ? cluster_resource_type_get_display_name (type) : "");
+  admin_editor_take_defaults (self, type);
   read_nodes (self);
   for (guint i = 0; i < g_list_model_get_n_items (objects); i++)
     {

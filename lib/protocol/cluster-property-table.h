@@ -49,12 +49,12 @@
        N_("Delay before a lost node is fenced, so that two nodes do not fence each other at once")) \
   ROW (CLUSTER_ALLOW_WEAK_WATCHDOG, "AllowWeakWatchdog", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Accept software and virtual machine watchdogs for self-fencing")) \
-  ROW (CLUSTER_ON_LEASE_LOST, "OnLeaseLost", "s", "'terminate'", 0, 0, "terminate|keep|auto", NULL, WRITABLE, 1, \
+  ROW (CLUSTER_ON_LEASE_LOST, "OnLeaseLost", "s", "'auto'", 0, 0, "terminate|keep|auto", NULL, WRITABLE, 1, \
        N_("Whether a node without quorum terminates its groups, keeps them, or stops only those that it must (auto)")) \
   ROW (CLUSTER_ON_FENCED, "OnFenced", "s", "'panic'", 0, 0, "panic|stop", NULL, WRITABLE, 1, \
        N_("What a node does when it learns that it was fenced: hard reset (panic) or stop the cluster service " \
           "(stop)")) \
-  ROW (CLUSTER_ON_STOP_FAILURE, "OnStopFailure", "s", "'block'", 0, 0, "block|fence", NULL, WRITABLE, 1, \
+  ROW (CLUSTER_ON_STOP_FAILURE, "OnStopFailure", "s", "'fence'", 0, 0, "block|fence", NULL, WRITABLE, 1, \
        N_("Action when a resource cannot be stopped: block its group or fence its node")) \
   ROW (CLUSTER_PARALLEL_MIGRATIONS, "ParallelMigrations", "u", "2", 1, 16, NULL, NULL, WRITABLE, 1, \
        N_("Number of live migrations that a node sends at a time")) \

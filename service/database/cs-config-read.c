@@ -7,6 +7,7 @@
 #include "cluster-text-file.h"
 #include "cs-config-read.h"
 #include "cs-config-values.h"
+#include "cs-migrate.h"
 #include "cs-secret.h"
 #include "cs-text-private.h"
 
@@ -107,36 +108,41 @@ reset (Reader *self, const char *key, const ClusterPropertySpec *spec, gboolean 
     cs_transaction_delete (self->change, key);
 }
 
-static gboolean
-has_initial_value (Reader *self, const char *property)
+static const CsChangedDefault *
+find_changed_default (Reader *self, const char *property)
 {
-  return cs_initial_value_find (self->section->initial, property) != NULL;
+  return cs_migrate_find_default (self->section->object->kind->kind, self->section->type, property);
 }
 
-/* For a property that the section does not mention. Format 2 keeps a stored initial value, and otherwise
- * returns FALSE for its released defaults. */
 static gboolean
-apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *spec)
+is_text (GVariant *value, const char *text)
 {
-  const char *initial = cs_initial_value_find (self->section->initial, spec->name);
-  g_autoptr (GVariant) value = g_variant_ref_sink (g_variant_new_string (initial));
-  GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
-  gboolean is_stored = stored != NULL && g_variant_equal (stored, value);
-  g_autofree char *warning = NULL;
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
+         && g_str_equal (g_variant_get_string (value, NULL), text);
+}
 
-  if (self->format >= 3 || is_stored)
+/* For a property that the section does not mention. Format 2 keeps either default, and otherwise gives the former. */
+static void
+apply_changed_default (Reader *self, const char *key, const CsChangedDefault *changed)
+{
+  GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
+  g_autofree char *former = g_strdup_printf ("'%s'", changed->former), *warning = NULL;
+
+  if (is_text (stored, changed->value))
+    return;
+  if (self->format >= 3)
     {
-      if (!is_stored)
-        cs_transaction_set (self->change, key, value);
-      return TRUE;
+      cs_transaction_set (self->change, key, g_variant_new_string (changed->value));
+      return;
     }
+  if (stored != NULL && !is_text (stored, changed->former))
+    cs_transaction_delete (self->change, key);
   warning = g_strdup_printf (
     _ ("In format 2, a section without %s gets %s, while a command gives '%s'. Set the property, or use “format = 3”"),
-    spec->name, spec->fallback, initial);
+    changed->property, former, changed->value);
   if (self->section->object->is_new
       && !g_ptr_array_find_with_equal_func (self->import->warnings, warning, g_str_equal, NULL))
     g_ptr_array_add (self->import->warnings, g_steal_pointer (&warning));
-  return FALSE;
 }
 
 static gboolean
@@ -146,6 +152,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, path);
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, path);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
+  const CsChangedDefault *changed = find_changed_default (self, path);
   g_autoptr (GVariant) meant = NULL;
   gboolean is_empty;
   CsKey parts;
@@ -155,11 +162,12 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   cs_tree_set (self->import->lines, key, g_variant_new_boolean (TRUE), wanted->line);
   if (wanted->members != NULL)
     wanted->value = build_dictionary (wanted->members, self->import->is_merge ? stored : NULL);
-  /* The export of an object that lacks its initial value shows the default, and applying that is no change. */
-  is_empty = wanted->value == NULL
-             || (has_initial_value (self, path)
-                   ? stored == NULL && !object->is_new && cs_config_is_default (wanted->spec, wanted->value)
-                   : cs_config_means_unset (self->format, wanted->spec, wanted->value));
+  if (changed != NULL && wanted->value == NULL)
+    wanted->value = g_variant_ref_sink (g_variant_new_string (changed->value));
+  /* An export shows the former default for a missing key, and applying that is no change. */
+  is_empty = changed != NULL
+               ? stored == NULL && !object->is_new && is_text (wanted->value, changed->former)
+               : wanted->value == NULL || cs_config_means_unset (self->format, wanted->spec, wanted->value);
   if (is_empty && is_essential (object, path))
     return cs_config_syntax_refuse (error, _ ("%s must not be empty"), path);
   if (stored != NULL && (is_empty || g_variant_get_size (wanted->value) <= 1)
@@ -204,16 +212,16 @@ reset_unmentioned (Reader *self, GError **error)
        spec->name != NULL; spec++)
     {
       g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
+      const CsChangedDefault *changed = find_changed_default (self, spec->name);
 
       if (g_hash_table_contains (self->section->values, spec->name))
         continue;
       if (object->is_new && is_essential (object, spec->name))
         return cs_config_syntax_refuse (error, _ ("the %s “%s” has no %s"), object->kind->word, object->name,
                                         spec->name);
-      if (has_initial_value (self, spec->name) && (object->is_new || !self->import->is_merge)
-          && apply_initial_value (self, key, spec))
-        continue;
-      if (!self->import->is_merge && !is_essential (object, spec->name)
+      if (changed != NULL && (object->is_new || !self->import->is_merge))
+        apply_changed_default (self, key, changed);
+      else if (!self->import->is_merge && !is_essential (object, spec->name)
           && cs_tree_lookup (self->source->tree, key, NULL) != NULL
           && cs_config_has_property (self->source, object->kind, spec))
         reset (self, key, spec, FALSE);

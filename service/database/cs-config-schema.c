@@ -292,11 +292,3 @@ cs_config_means_unset (guint format, const ClusterPropertySpec *spec, GVariant *
   return g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? *g_variant_get_string (value, NULL) == '\0'
                                                              : g_variant_get_size (value) == 0;
 }
-
-/* Returns what a command would store in a new object of @kind, or NULL. @type (nullable) is that of a resource. */
-const CsInitialValue *
-cs_config_get_initial (const CsConfigSource *source, const CsConfigKind *kind, const CsResourceType *type)
-{
-  return kind->kind == CS_OBJECT_CLUSTER ? cs_initial_value_for_cluster (source->model)
-                                         : cs_initial_value_for_resource (source->model, type);
-}

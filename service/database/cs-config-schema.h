@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-initial-values.h"
 #include "cs-model.h"
 #include "cs-text.h"
 
@@ -94,7 +93,5 @@ GVariant *cs_config_translate (const CsConfigReference *reference,
 GVariant *cs_config_sort (GVariant *value);
 gboolean cs_config_is_default (const ClusterPropertySpec *spec, GVariant *value);
 gboolean cs_config_means_unset (guint format, const ClusterPropertySpec *spec, GVariant *value);
-const CsInitialValue *
-cs_config_get_initial (const CsConfigSource *source, const CsConfigKind *kind, const CsResourceType *type);
 
 G_END_DECLS

@@ -278,7 +278,6 @@ cs_config_values_read (CsConfigValues *self, GError **error)
   if (self->object->kind->kind == CS_OBJECT_RESOURCE && !read_type (self, &type_line, &type, error))
     return cs_config_syntax_locate_error (type_line != NULL ? type_line->line : section->line, error);
   self->type = type != NULL ? cs_model_get_type_by_name (self->source->model, type) : NULL;
-  self->initial = cs_config_get_initial (self->source, self->object->kind, self->type);
   for (guint i = 0; i < section->entries->len; i++)
     {
       CsConfigEntry entry = *(const CsConfigEntry *) section->entries->pdata[i];

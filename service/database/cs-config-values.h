@@ -30,7 +30,6 @@ typedef struct
  * @object: the object whose section is read
  * @declared: (nullable): set by cs_config_values_read(): the properties that the type of a resource declares
  * @type: (nullable): set by cs_config_values_read(): the type of a resource
- * @initial: (nullable): set by cs_config_values_read(): what a command would store in such an object
  * @values: (element-type utf8 CsConfigValue): set by cs_config_values_read(), also on failure: the values by their
  * paths below the object
  */
@@ -42,7 +41,6 @@ typedef struct
   const CsConfigObject *object;
   const ClusterPropertySpec *declared;
   CsResourceType *type;
-  const CsInitialValue *initial;
   GHashTable *values;
 } CsConfigValues;
 

@@ -6,6 +6,7 @@
 #include "cluster-plain-value.h"
 #include "cs-config-syntax.h"
 #include "cs-config-write.h"
+#include "cs-migrate.h"
 #include "cs-secret.h"
 
 typedef struct
@@ -25,7 +26,7 @@ typedef struct
   GPtrArray *objects;               /* (element-type Object) */
   const CsConfigKind *kind;         /* of the objects that are being collected or written */
   const ClusterPropertySpec *specs; /* (nullable): what the type of the resource that is being written declares */
-  const CsInitialValue *initial;    /* (nullable): of the object that is being written */
+  const CsResourceType *type;       /* (nullable): of the object that is being written */
 } Writer;
 
 static void
@@ -140,15 +141,15 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, spec->name);
-  gboolean has_initial = cs_initial_value_find (self->initial, spec->name) != NULL;
-  g_autoptr (GVariant) named = NULL, sorted = NULL, shown = NULL, fallback = NULL;
+  const CsChangedDefault *changed = cs_migrate_find_default (object->kind->kind, self->type, spec->name);
+  g_autoptr (GVariant) named = NULL, sorted = NULL, shown = NULL, former = NULL;
 
-  /* Without a line, the object would get or keep the initial value. */
-  if (stored == NULL && has_initial)
-    stored = fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
+  /* Without a line, the object would get or keep the present default. */
+  if (stored == NULL && changed != NULL)
+    stored = former = g_variant_ref_sink (g_variant_new_string (changed->former));
   if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (spec->type))
       || !cs_config_has_property (self->source, object->kind, spec)
-      || (!has_initial && cs_config_means_unset (self->format, spec, stored)))
+      || (changed == NULL && cs_config_means_unset (self->format, spec, stored)))
     return;
   named = reference != NULL ? cs_config_translate (reference, stored, id_to_name, self, NULL) : NULL;
   if (named != NULL && reference->is_set)
@@ -217,7 +218,7 @@ write_object (Writer *self, const Object *object)
     type = cs_model_get_type_by_name (self->source->model, get_string (self->source, object->kind, object->id, "Type"));
   self->kind = object->kind;
   self->specs = type != NULL ? type->specs : NULL;
-  self->initial = cs_config_get_initial (self->source, object->kind, type);
+  self->type = type;
   g_string_append (self->text, "\n[");
   append_header (self->text, object);
   header_end = g_string_append (self->text, "]\n")->len;

@@ -10,6 +10,7 @@
 #include "cs-config-write.h"
 #include "cs-database-calls-private.h"
 #include "cs-key.h"
+#include "cs-migrate.h"
 #include "cs-runtime.h"
 #include "cs-secret.h"
 
@@ -99,6 +100,8 @@ read_text (CsDatabaseCalls *self, CsTree *tree, CsRequest *request, const char *
   else
     change =
       cs_text_import (tree, self->model, text, is_merge, cs_database_calls_is_exported, self, &request->lines, error);
+  if (change != NULL && self->model != NULL)
+    cs_migrate_change (self->model, tree, change);
   if (change != NULL)
     cs_runtime_keep (change, tree);
   return change;

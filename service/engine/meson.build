@@ -146,7 +146,6 @@ engine_dep = declare_dependency(
     'membership/cs-node-references.c',
     'membership/cs-regroup.c',
     'membership/cs-relocation.c',
-    'membership/cs-renamed-choices.c',
     'membership/cs-sbd-check.c',
     'membership/cs-self-fencing-wait.c',
     'membership/cs-shutdown.c',

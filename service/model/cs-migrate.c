@@ -1,11 +1,101 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "cs-checkpoint-chunks.h"
 #include "cs-checkpoint.h"
+#include "cs-key.h"
+#include "cs-kind.h"
+#include "cs-level.h"
 #include "cs-migrate.h"
+#include "cs-overlay.h"
+#include "cs-traits.h"
 
-/* Brings what earlier releases stored in the cluster database into today's form. Release 0.5 reads every result. */
+/* Brings what earlier releases stored in the cluster database into today's form. */
+
+static const CsChangedDefault changed_defaults[] = {
+  { CS_OBJECT_CLUSTER, "OnLeaseLost", "auto", "terminate" },
+  { CS_OBJECT_CLUSTER, "OnStopFailure", "fence", "block" },
+  { CS_OBJECT_RESOURCE, "SafeWithoutFencing", "auto", "no" },
+};
+
+typedef struct
+{
+  CsResourceType *type;
+  CsTransaction *change;
+} Renaming;
+
+/* Only the resources of a type that can be safe have got another default. */
+static gboolean
+applies (const CsChangedDefault *changed, CsObjectKind kind, const CsResourceType *type)
+{
+  if (changed->kind != kind)
+    return FALSE;
+  return kind != CS_OBJECT_RESOURCE
+         || (type != NULL && type->traits != NULL
+             && g_hash_table_contains (type->traits, CS_TRAIT_SAFE_WITHOUT_FENCING));
+}
+
+/* No release after 0.3 records the event `owner-assigned`. Returns: whether @kinds was replaced */
+static gboolean
+rename_event_kinds (GVariant **kinds)
+{
+  g_autofree const char **names =
+    g_variant_is_of_type (*kinds, G_VARIANT_TYPE_STRING_ARRAY) ? g_variant_get_strv (*kinds, NULL) : NULL;
+  GVariantBuilder renamed = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+
+  if (names == NULL || !g_strv_contains (names, "owner-assigned"))
+    return FALSE;
+  for (guint i = 0; names[i] != NULL; i++)
+    if (!g_str_equal (names[i], "owner-assigned"))
+      g_variant_builder_add (&renamed, "s", names[i]);
+  if (!g_strv_contains (names, "group-placed"))
+    g_variant_builder_add (&renamed, "s", "group-placed");
+  g_variant_unref (*kinds);
+  *kinds = g_variant_ref_sink (g_variant_builder_end (&renamed));
+  return TRUE;
+}
+
+/* @type (nullable) is that of a resource. Returns: whether @value had a former name, and was replaced */
+static gboolean
+rename_value (const CsKey *parts, CsResourceType *type, GVariant **value)
+{
+  if (cs_key_is (parts, CS_OBJECT_ALERT, "Kinds"))
+    return rename_event_kinds (value);
+  return parts->is_private && cs_traits_rename_choice (type, parts->property, value);
+}
+
+static gboolean
+rename_stored_cb (const char *key, GVariant *stored, guint64 revision, gpointer user_data)
+{
+  Renaming *renaming = user_data;
+  g_autoptr (GVariant) value = g_variant_ref (stored);
+  CsKey parts;
+
+  if (cs_key_parse (key, &parts) && rename_value (&parts, renaming->type, &value))
+    {
+      cs_transaction_add_condition (renaming->change, CS_CONDITION_REVISION, key, NULL, revision);
+      cs_transaction_set (renaming->change, key, value);
+    }
+  return TRUE;
+}
+
+static void
+rename_choices (CsModel *model, CsResourceType *type, CsTransaction *change)
+{
+  Renaming renaming = { type, change };
+
+  if (type->traits == NULL || !g_hash_table_contains (type->traits, CS_TRAIT_RENAMED_CHOICE))
+    return;
+  for (guint i = 0; i < type->resources->len; i++)
+    {
+      g_autofree char *folder = g_strconcat (cs_kinds[CS_OBJECT_RESOURCE].folder,
+                                             ((CsResource *) type->resources->pdata[i])->id, "/private/", NULL);
+
+      cs_tree_visit (cs_model_get_tree (model), folder, rename_stored_cb, &renaming);
+    }
+}
 
 /* Returns: (nullable): the value of @key if it has the @type. @change fails if the key is written meanwhile. */
 static GVariant *
@@ -48,6 +138,90 @@ add_author (CsTransaction *change, CsTree *tree, const char *folder, const char 
   cs_transaction_set (change, key, g_variant_dict_end (&record));
 }
 
+/* @type (nullable) is that of a resource. Returns: (nullable): the entry of @property, if its default has changed */
+const CsChangedDefault *
+cs_migrate_find_default (CsObjectKind kind, const CsResourceType *type, const char *property)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (changed_defaults); i++)
+    if (applies (&changed_defaults[i], kind, type) && g_str_equal (changed_defaults[i].property, property))
+      return &changed_defaults[i];
+  return NULL;
+}
+
+/* Stores the defaults of the new object with the key @object, except those among the @chosen (nullable) values. */
+void
+cs_migrate_store_defaults (CsTransaction *change, const char *object, CsObjectKind kind, const CsResourceType *type, GVariant *chosen)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (changed_defaults); i++)
+    {
+      const CsChangedDefault *changed = &changed_defaults[i];
+      g_autofree char *key = g_strconcat (object, "/", changed->property, NULL);
+
+      if (applies (changed, kind, type) && (chosen == NULL || !g_variant_lookup (chosen, changed->property, "&s", NULL)))
+        cs_transaction_set (change, key, g_variant_new_string (changed->value));
+    }
+}
+
+/* Makes the model read a missing key as every earlier release does. */
+void
+cs_migrate_keep_former_defaults (CsPropertyTable *table, CsObjectKind kind)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (changed_defaults); i++)
+    if (changed_defaults[i].kind == kind)
+      {
+        GVariant **value = &table->defaults[cs_property_table_find (table, changed_defaults[i].property)];
+
+        g_variant_unref (*value);
+        *value = g_variant_ref_sink (g_variant_new_string (changed_defaults[i].former));
+      }
+}
+
+/* Gives the values that an import, a restore or an undo brings their present names. Those that @tree already has are
+ * left out. */
+void
+cs_migrate_change (CsModel *model, CsTree *tree, CsTransaction *change)
+{
+  g_autoptr (CsOverlay) after = cs_overlay_new (tree, change);
+
+  for (guint i = change->changes->len; i-- > 0;)
+    {
+      CsChange *one = change->changes->pdata[i];
+      g_autofree char *object = NULL;
+      const char *type_name;
+      GVariant *stored;
+      CsKey parts;
+
+      if (one->kind != CS_CHANGE_SET || !cs_key_parse (one->key, &parts))
+        continue;
+      object = g_strndup (one->key, parts.object_length);
+      type_name = parts.kind == CS_OBJECT_RESOURCE ? cs_overlay_get_string (after, object, "Type") : NULL;
+      if (!rename_value (&parts, type_name != NULL ? cs_model_get_type_by_name (model, type_name) : NULL, &one->value))
+        continue;
+      stored = cs_tree_lookup (tree, one->key, NULL);
+      if (stored != NULL && g_variant_equal (stored, one->value))
+        g_ptr_array_remove_index (change->changes, i);
+    }
+}
+
+/* Makes the empty @change give the stored values their present names, once no node knows only the former ones.
+ * Returns: whether there are any */
+gboolean
+cs_migrate_settings (CsModel *model, CsTransaction *change)
+{
+  g_autoptr (GPtrArray) types = cs_model_list (model, CS_OBJECT_RESOURCE_TYPE);
+  Renaming alerts = { NULL, change };
+
+  if (!cs_level_is_reached (model, CS_LEVEL_7))
+    return FALSE;
+  for (guint i = 0; i < types->len; i++)
+    rename_choices (model, types->pdata[i], change);
+  cs_tree_visit (cs_model_get_tree (model), cs_kinds[CS_OBJECT_ALERT].folder, rename_stored_cb, &alerts);
+  if (change->changes->len == 0)
+    return FALSE;
+  change->summary = g_strdup (_ ("Settings were given their present names"));
+  return TRUE;
+}
+
 /**
  * cs_migrate_checkpoint:
  * @tree: the database
@@ -55,7 +229,7 @@ add_author (CsTransaction *change, CsTree *tree, const char *folder, const char 
  * @path: one of its checkpoints
  *
  * Releases 0.1 to 0.3 stored a checkpoint as one value, which a restore or an undo can bring back. It is newer than any
- * version in chunks, because each save of such a version deleted it.
+ * version in chunks, because each save of such a version deleted it. Release 0.5 reads the result.
  *
  * Returns: (transfer full) (nullable): the transaction that makes it the current version; %NULL if there is none
  */

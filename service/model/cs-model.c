@@ -5,6 +5,7 @@
 
 #include "cs-group-links.h"
 #include "cs-ledger.h"
+#include "cs-migrate.h"
 #include "cs-model-private.h"
 
 G_DEFINE_FINAL_TYPE (CsModel, cs_model, G_TYPE_OBJECT)
@@ -87,7 +88,10 @@ cs_model_init (CsModel *self)
   self->cluster_private = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   for (CsObjectKind kind = 0; kind < CS_N_OBJECT_KINDS; kind++)
     if (cs_common_specs[kind] != NULL)
-      cs_property_table_init (&self->tables[kind], cs_common_specs[kind]);
+      {
+        cs_property_table_init (&self->tables[kind], cs_common_specs[kind]);
+        cs_migrate_keep_former_defaults (&self->tables[kind], kind);
+      }
   cs_properties_init (&self->cluster, &self->tables[CS_OBJECT_CLUSTER]);
 }
 

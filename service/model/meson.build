@@ -29,7 +29,6 @@ model_dep = declare_dependency(
     'cs-health-state.c',
     'cs-health-url.c',
     'cs-job.c',
-    'cs-initial-values.c',
     'cs-key.c',
     'cs-kind.c',
     'cs-ledger.c',

@@ -9,7 +9,7 @@
 #include "cs-event.h"
 #include "cs-first-start.h"
 #include "cs-level.h"
-#include "cs-initial-values.h"
+#include "cs-migrate.h"
 
 static CsTransaction *
 make_cluster (const char *cluster_name,
@@ -25,12 +25,7 @@ make_cluster (const char *cluster_name,
   cs_transaction_add_condition (change, CS_CONDITION_ABSENT, "/cluster/Name", NULL, 0);
   cs_transaction_set (change, "/cluster/Name", g_variant_new_string (cluster_name));
   cs_transaction_set (change, "/cluster/Id", g_variant_new_string (cluster_id));
-  for (const CsInitialValue *initial = cs_initial_value_for_cluster (NULL); initial != NULL; initial = initial->next)
-    {
-      g_autofree char *key = g_strconcat ("/cluster/", initial->property, NULL);
-
-      cs_transaction_set (change, key, g_variant_new_string (initial->value));
-    }
+  cs_migrate_store_defaults (change, "/cluster", CS_OBJECT_CLUSTER, NULL, NULL);
   cs_transaction_set (change, name_key, g_variant_new_string (node_name));
   cs_transaction_add_event (change, cs_event_new (g_get_real_time (), CS_EVENT_NOTICE, "cluster-created", "/org/cluster/Cluster", cluster_name, NULL, NULL, change->summary));
   return change;

@@ -17,6 +17,7 @@ RELEASED = (SOURCE / "tests/compat/0.2/format-2.exported").read_text()
 EXPORTED = RELEASED.replace("12h\n", "12h\nOnLeaseLost = auto\nOnStopFailure = fence\n", 1).replace(
     "Address = 192.0.2.50", "SafeWithoutFencing = no\nAddress = 192.0.2.50")
 FORMAT_3 = (SOURCE / "tests/compat/format-3.conf").read_text()
+CHANGED_DEFAULTS = ("OnLeaseLost", "OnStopFailure", "SafeWithoutFencing")
 WEB = "format = 2\n[group web]\n[resource app]\nGroup = web\nType = generic-application\nCommandLine = /bin/true\n"
 
 
@@ -161,6 +162,38 @@ class Defaults(ServiceCase):
     def exact(self) -> str:
         return self.check("config export --format=3")
 
+    def drop_changed_defaults(self) -> None:
+        """Stores the objects as release 0.3 did."""
+        lines = self.check("config export --format=1").splitlines(keepends=True)
+        self.apply("".join(line for line in lines if line.split(" ")[0] not in CHANGED_DEFAULTS))
+
+    def list_changed_defaults(self) -> list[str]:
+        return [line for line in self.exact().splitlines() if line.split(" ")[0] in CHANGED_DEFAULTS]
+
+    def test_a_reset_gives_what_a_new_object_has(self) -> None:
+        self.apply(FORMAT_3)
+        new = self.list_changed_defaults()
+        old = ["OnLeaseLost = terminate", "OnStopFailure = block", "SafeWithoutFencing = no"]
+        self.drop_changed_defaults()
+        self.assertEqual(sorted(set(self.list_changed_defaults())), old)
+        self.assertEqual(self.get("resource/address", "SafeWithoutFencing"), "no")
+        self.check("cluster set OnStopFailure= OnLeaseLost=")
+        self.check("resource set address SafeWithoutFencing=")
+        self.assertEqual(self.list_changed_defaults(), new)
+        self.check("undo --yes")
+        self.assertEqual(self.get("resource/address", "SafeWithoutFencing"), "no")
+        for number in 2, 3:
+            self.drop_changed_defaults()
+            self.apply(f"format = {number}\n[cluster]\nOnStopFailure =\nOnLeaseLost =\n"
+                       "[resource address]\nSafeWithoutFencing =\n", "--merge")
+            self.assertEqual(self.list_changed_defaults(), new)
+
+    def test_a_retired_event_kind_gets_its_successor(self) -> None:
+        text = "format = 3\n[alert ops]\nProgram = /bin/true\nKinds = owner-assigned,failover\n"
+        self.apply(text, "--merge")
+        self.assertIn("Kinds = failover,group-placed\n", self.exact().replace(", ", ","))
+        self.assertFalse(json.loads(self.apply(text, "--merge --json"))["items"][0]["changed"])
+
     def test_format_3_gives_what_commands_give(self) -> None:
         self.check("group create web Priority=2000")
         self.check("resource create address --group=web --type=ip-address Address=192.0.2.50")
@@ -170,7 +203,7 @@ class Defaults(ServiceCase):
         by_commands = self.exact()
         self.check("config diff -", 0, FORMAT_3.encode())
         self.apply(self.empty)
-        self.check("cluster set OnStopFailure= OnLeaseLost=")
+        self.drop_changed_defaults()
         self.apply(FORMAT_3, "--strict")
         self.assertEqual(self.exact(), by_commands)
         self.assertEqual(self.get("resource/address", "SafeWithoutFencing"), "auto")
@@ -185,7 +218,7 @@ class Defaults(ServiceCase):
 
     def test_format_2_keeps_its_defaults_and_warns(self) -> None:
         text = FORMAT_3.replace("format = 3", "format = 2")
-        self.check("cluster set OnStopFailure=")
+        self.drop_changed_defaults()
         for options in ("--plan", ""):
             said = self.apply(text, options)
             self.assertIn("without SafeWithoutFencing gets 'no'", said)
@@ -217,8 +250,7 @@ class Defaults(ServiceCase):
 
     def test_an_export_in_format_2_brings_back_old_defaults(self) -> None:
         self.apply(FORMAT_3)
-        self.check("cluster set OnStopFailure= OnLeaseLost=")
-        self.check("resource set address SafeWithoutFencing=")
+        self.drop_changed_defaults()
         old, exported = self.exact(), self.export()
         self.check("config diff -", 0, exported.encode())
         self.apply(FORMAT_3)

@@ -7,6 +7,7 @@
 #include "cs-config-read.h"
 #include "cs-config-write.h"
 #include "cs-exposure.h"
+#include "cs-migrate.h"
 
 /* Exports every property of every kind of object, and applies the file to another cluster. In both clusters, the
  * property is in turn unset, set to its default, and set to another value. */
@@ -124,6 +125,9 @@ check_property (guint format, const char *key, const ClusterPropertySpec *spec)
 {
   g_autoptr (GVariant) fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
   g_autoptr (GVariant) other = g_variant_ref_sink (make_other (spec, fallback));
+  const CsChangedDefault *changed =
+    g_str_has_prefix (key, "/cluster/") ? cs_migrate_find_default (CS_OBJECT_CLUSTER, NULL, spec->name) : NULL;
+  g_autoptr (GVariant) unset = g_variant_ref_sink (changed != NULL ? g_variant_new_string (changed->former) : fallback);
   GVariant *values[N_STATES] = { NULL, fallback, other };
 
   for (guint wanted = 0; wanted < N_STATES; wanted++)
@@ -131,7 +135,7 @@ check_property (guint format, const char *key, const ClusterPropertySpec *spec)
       {
         g_autoptr (GVariant) after = carry (format, key, values[wanted], values[before]);
 
-        ck_assert_msg (g_variant_equal (after != NULL ? after : fallback, wanted == OTHER ? other : fallback)
+        ck_assert_msg (g_variant_equal (after != NULL ? after : unset, wanted == UNSET ? unset : values[wanted])
                          && (!is_exact (format, spec, before) || (after == NULL) == (wanted == UNSET)),
                        "%s: state %u does not replace state %u", key, wanted, before);
       }

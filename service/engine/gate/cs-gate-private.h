@@ -38,7 +38,6 @@ gboolean cs_gate_authorize (CsGate *gate);
 gboolean cs_gate_check_clones (CsGate *gate, CsTransaction *change);
 
 /* cs-gate-types.c */
-void cs_gate_rename_choices (CsGate *gate, CsTransaction *change);
 gboolean cs_gate_check_acceptance (CsGate *gate, const char *key, const CsKey *parts);
 
 /* cs-gate-units.c */

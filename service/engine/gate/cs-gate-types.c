@@ -18,29 +18,6 @@ find_type (CsGate *gate, const char *object)
   return name != NULL ? cs_model_get_type_by_name (gate->engine->model, name) : NULL;
 }
 
-/* A backup, an export or an undo may bring back the former name of a choice. */
-void
-cs_gate_rename_choices (CsGate *gate, CsTransaction *change)
-{
-  g_autoptr (CsOverlay) after =
-    gate->source != CS_GATE_CALL ? cs_overlay_new (cs_model_get_tree (gate->engine->model), change) : NULL;
-
-  gate->after = after;
-  for (guint i = 0; after != NULL && i < change->changes->len; i++)
-    {
-      CsChange *one = change->changes->pdata[i];
-      g_autofree char *object = NULL;
-      CsKey parts;
-
-      if (one->kind != CS_CHANGE_SET || !cs_key_parse (one->key, &parts) || parts.kind != CS_OBJECT_RESOURCE
-          || !parts.is_private)
-        continue;
-      object = g_strndup (one->key, parts.object_length);
-      cs_traits_rename_choice (find_type (gate, object), parts.property, &one->value);
-    }
-  gate->after = NULL;
-}
-
 /* A resource that exists, or returns with a restore or an undo, needs no acceptance. */
 gboolean
 cs_gate_check_acceptance (CsGate *gate, const char *key, const CsKey *parts)

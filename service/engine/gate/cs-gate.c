@@ -14,6 +14,7 @@
 #include "cs-gate-private.h"
 #include "cs-gate.h"
 #include "cs-level.h"
+#include "cs-migrate.h"
 #include "cs-limits.h"
 #include "cs-migration.h"
 #include "cs-schema.h"
@@ -232,7 +233,8 @@ examine (CsGate *gate, CsTransaction *change)
 {
   gboolean skips = FALSE;
 
-  cs_gate_rename_choices (gate, change);
+  if (gate->source != CS_GATE_CALL)
+    cs_migrate_change (gate->engine->model, cs_model_get_tree (gate->engine->model), change);
   if (gate->source == CS_GATE_RESTORE && g_variant_lookup (gate->request->options, "skip-invalid", "b", &skips)
       && skips)
     {

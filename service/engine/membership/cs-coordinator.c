@@ -10,11 +10,11 @@
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-decide.h"
+#include "cs-migrate.h"
 #include "cs-node-loss.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-relocation.h"
-#include "cs-renamed-choices.h"
 #include "cs-self-fencing-wait.h"
 #include "cs-shutdown.h"
 
@@ -39,6 +39,15 @@ decided (CsEngine     *self,
 }
 
 static void
+migrate (CsDecision *decision)
+{
+  g_autoptr(CsTransaction) change = cs_engine_new_change (decision->engine, NULL);
+
+  if (cs_migrate_settings (decision->engine->model, change))
+    decision->change = g_steal_pointer (&change);
+}
+
+static void
 decide (CsDecision *decision)
 {
   cs_admission_decide (decision);
@@ -51,7 +60,7 @@ decide (CsDecision *decision)
   if (decision->change == NULL)
     cs_relocation_decide (decision);
   if (decision->change == NULL)
-    cs_renamed_choices_decide (decision);
+    migrate (decision);
 }
 
 static gboolean

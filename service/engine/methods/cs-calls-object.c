@@ -12,6 +12,7 @@
 #include "cs-harmless.h"
 #include "cs-jobs.h"
 #include "cs-method-handlers.h"
+#include "cs-migrate.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -80,15 +81,17 @@ reset_one (CsEngine       *self,
   int at = cs_property_table_find (table, name);
   g_autofree char *private_name = g_strconcat ("private/", name, NULL);
   g_autofree char *private_key = cs_engine_key (request->kind, request->object_id, private_name);
+  CsResource *resource = request->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, request->object_id) : NULL;
+  const CsChangedDefault *changed = cs_migrate_find_default (request->kind, resource != NULL ? resource->type : NULL, name);
 
-  if (at >= 0 && (table->specs[at].flags & (CS_PROPERTY_READ_ONLY | CS_PROPERTY_HIDDEN)) == 0)
+  if (changed != NULL)
+    cs_engine_set (change, request->kind, request->object_id, name, g_variant_new_string (changed->value));
+  else if (at >= 0 && (table->specs[at].flags & (CS_PROPERTY_READ_ONLY | CS_PROPERTY_HIDDEN)) == 0)
     cs_engine_unset (change, request->kind, request->object_id, name);
   else if (cs_tree_lookup (cs_model_get_tree (self->model), private_key, NULL) != NULL)
     cs_transaction_delete (change, private_key);
   else
     {
-      CsResource *resource = request->kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (self->model, request->object_id) : NULL;
-
       if (resource != NULL && resource->type != NULL && cs_resource_type_find_spec (resource->type, name) != NULL)
         return TRUE; /* has its default already */
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” has no property “%s” that can be reset"),

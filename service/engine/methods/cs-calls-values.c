@@ -10,8 +10,8 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-fence-targets.h"
-#include "cs-initial-values.h"
 #include "cs-limits.h"
+#include "cs-migrate.h"
 #include "cs-object-keys.h"
 #include "cs-schema.h"
 #include "cs-syntax.h"
@@ -113,9 +113,8 @@ cs_calls_add_private (CsEngine        *self,
 void
 cs_calls_add_type (CsEngine *self, CsTransaction *change, const char *id, const char *type_name, GVariant *values)
 {
-  const CsInitialValue *initial = cs_initial_value_for_resource (self->model, cs_model_get_type_by_name (self->model, type_name));
+  g_autofree char *object = cs_engine_key (CS_OBJECT_RESOURCE, id, NULL);
 
   cs_engine_set (change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
-  if (initial != NULL && !g_variant_lookup (values, initial->property, "&s", NULL))
-    cs_engine_set (change, CS_OBJECT_RESOURCE, id, initial->property, g_variant_new_string (initial->value));
+  cs_migrate_store_defaults (change, object, CS_OBJECT_RESOURCE, cs_model_get_type_by_name (self->model, type_name), values);
 }

@@ -12,8 +12,8 @@
 #include "cs-traits.h"
 
 /*
- * Objects that lack the values that a new one stores. The defaults themselves must not change: nodes of two releases
- * would then disagree on what may fail over. Any stored value is a choice, and ends the problem.
+ * Objects that still have the default of an earlier release; see CsChangedDefault. Any stored value is a choice, and
+ * ends the problem.
  */
 
 static gboolean
