@@ -1,18 +1,22 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <string.h>
+
 #include "cs-chosen-check.h"
 
 /* The health check that the cluster has chosen is stored beside the configuration, so that no export, file or undo sees
  * it. In the model, its values stand in for the properties that the user has not set. */
 
-static gboolean
-has_check_command (const CsResource *resource)
+/* Returns an empty string if there is none. */
+static const char *
+get_check_command (const CsResource *resource)
 {
-  GVariant *command = g_hash_table_lookup (resource->private_properties, "CheckCommand");
+  GVariant *value = g_hash_table_lookup (resource->private_properties, "CheckCommand");
+  const char *command =
+    value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_get_string (value, NULL) : "";
 
-  return command != NULL && g_variant_is_of_type (command, G_VARIANT_TYPE_STRING)
-         && *g_variant_get_string (command, NULL) != '\0';
+  return command + strspn (command, " \t\n");
 }
 
 /* Returns a floating value, or NULL if @text does not fit @spec. */
@@ -83,15 +87,35 @@ gboolean
 cs_chosen_check_is_wanted (const CsResource *resource)
 {
   return cs_chosen_check_is_used (resource)
-         || (is_unset (&resource->properties, CS_RESOURCE_HEALTH_CHECK) && !has_check_command (resource)
+         || (is_unset (&resource->properties, CS_RESOURCE_HEALTH_CHECK) && *get_check_command (resource) == '\0'
              && !cs_properties_get_boolean (&resource->properties, CS_RESOURCE_FENCE_ON_FAILURE));
+}
+
+/* Whether the property HealthCheck has a URL or a command. Otherwise a module's CheckCommand takes its place. */
+gboolean
+cs_resource_has_common_check (const CsResource *resource)
+{
+  const char *check = cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK);
+
+  return *check != '\0' && !g_str_equal (check, CS_HEALTH_CHECK_NONE);
 }
 
 /* Returns the URL or command, or an empty string if there is none. */
 const char *
 cs_resource_get_health_check (const CsResource *resource)
 {
-  const char *check = cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK);
+  return cs_resource_has_common_check (resource)
+           ? cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK)
+           : get_check_command (resource);
+}
 
-  return g_str_equal (check, CS_HEALTH_CHECK_NONE) ? "" : check;
+/* Whether HealthCheckAction is `recover`, which `auto` means for a CheckCommand. */
+gboolean
+cs_resource_check_demands_recovery (const CsResource *resource)
+{
+  const char *action = cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION);
+
+  if (g_str_equal (action, "auto"))
+    return !cs_resource_has_common_check (resource) && *get_check_command (resource) != '\0';
+  return g_str_equal (action, "recover");
 }

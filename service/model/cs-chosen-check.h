@@ -11,6 +11,8 @@ G_BEGIN_DECLS
 void cs_chosen_check_apply (CsResource *resource);
 gboolean cs_chosen_check_is_used (const CsResource *resource);
 gboolean cs_chosen_check_is_wanted (const CsResource *resource);
+gboolean cs_resource_has_common_check (const CsResource *resource);
 const char *cs_resource_get_health_check (const CsResource *resource);
+gboolean cs_resource_check_demands_recovery (const CsResource *resource);
 
 G_END_DECLS

@@ -19,7 +19,7 @@ typedef enum : guint8
   CS_EVIDENCE_NOT_LISTENING, /* it refuses connections */
   CS_EVIDENCE_OUTDATED,      /* a reload or restart has changed where it listens */
   CS_EVIDENCE_STORAGE,       /* it waits for a network file system */
-  CS_EVIDENCE_DEMANDED,      /* any miss but a hang, with HealthCheckAction=recover or a CheckCommand */
+  CS_EVIDENCE_DEMANDED,      /* any miss but a hang, with HealthCheckAction=recover */
 
   /* From its module or its node */
   CS_EVIDENCE_DEAD,

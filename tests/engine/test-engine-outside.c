@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-level.h"
 #include "cs-outside-check.h"
 #include "outside-fixture.h"
 
@@ -333,12 +334,29 @@ START_TEST (a_network_that_corosync_has_not_loaded_is_a_problem)
 }
 END_TEST
 
-START_TEST (a_check_command_is_observed_only_on_request)
+static void
+begin_with_check_command (guint level)
 {
   outside_begin (3, TRUE, TRUE);
   outside_start_web (NULL);
+  for (guint i = 0; i < 3; i++)
+    cs_level_set (team->nodes[i].model, level);
   ck_assert_fine (team_do (team, 1, "resource:vip", "SetPrivateProperties",
                            g_variant_new_parsed ("({'CheckCommand': <'curl -f http://localhost/'>},)"), NULL));
+}
+
+START_TEST (a_check_command_is_observed_like_a_health_check)
+{
+  begin_with_check_command (7);
+  team_run (team, 20000);
+  net.closed = N1;
+  outside_expect (20000, "n2", 1, NULL);
+}
+END_TEST
+
+START_TEST (a_check_command_is_observed_at_level_6_only_on_request)
+{
+  begin_with_check_command (6);
   team_run (team, 20000);
   ck_assert_uint_eq (net.n_observations, 0);
   team_set ("resource:vip", "{'HealthCheckMisses': <uint32 3>}");
@@ -420,7 +438,8 @@ main (void)
     settings_and_holds_prevent_the_move,
     the_links_of_a_joining_node_are_no_problem_at_first,
     a_network_that_corosync_has_not_loaded_is_a_problem,
-    a_check_command_is_observed_only_on_request,
+    a_check_command_is_observed_at_level_6_only_on_request,
+    a_check_command_is_observed_like_a_health_check,
     a_healthy_cluster_commits_nothing,
     the_request_follows_from_the_check,
   };

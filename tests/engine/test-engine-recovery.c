@@ -275,6 +275,26 @@ START_TEST (recover_acts_on_any_evidence)
 }
 END_TEST
 
+START_TEST (a_check_command_acts_like_recover)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (harmless); i++)
+    {
+      begin_web (2);
+      team_add_type (team, "{'Name': <'program'>, 'Module': <'/p.so'>, 'Properties': <["
+                           "('CheckCommand', 's', <''>, int64 0, int64 0, '', '', uint32 0, '')]>}");
+      ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
+                               g_variant_new_parsed ("('app', 'program', @a{sv} {}, {'CheckCommand': <'test'>})"), NULL));
+      ck_assert_fine (team_do (team, 1, "resource:app", "Online", NULL, NULL));
+      settle ();
+      set_evidence (harmless[i]);
+      sicken (1, "app");
+      team_run (team, 10000);
+      ck_assert_uint_eq (n_stops, 2);
+      ck_assert (serves (2, "app"));
+    }
+}
+END_TEST
+
 START_TEST (a_proxy_that_answers_only_loses_its_address)
 {
   static const CsEvidence kinds[] = { CS_EVIDENCE_ERRORS, CS_EVIDENCE_CLOSED, CS_EVIDENCE_BUSY, CS_EVIDENCE_OUTDATED };
@@ -400,6 +420,7 @@ main (void)
     a_restart_on_a_new_port_names_the_new_check,
     a_threshold_that_is_set_is_the_number_of_restarts,
     recover_acts_on_any_evidence,
+    a_check_command_acts_like_recover,
     a_proxy_that_answers_only_loses_its_address,
     an_address_goes_to_a_flaky_instance_only_after_a_lasting_difference,
     a_node_that_was_rebooted_is_used_within_a_minute,

@@ -326,6 +326,14 @@ START_TEST (check_command_keeps_its_meaning)
 }
 END_TEST
 
+START_TEST (a_check_command_that_cannot_be_run_is_unknown)
+{
+  give (CS_ORDER_ONLINE, AWAIT, ", 'CheckCommand': <'/missing'>");
+  await_result (CS_HEALTH_UNKNOWN);
+  monitor_fixture_expect_online (fixture, ID_A);
+}
+END_TEST
+
 START_TEST (a_check_that_cannot_be_run_is_unknown)
 {
   static const char *const targets[] = { "/missing", "sh -c /missing", "gopher://:70" };
@@ -413,6 +421,7 @@ main (void)
   tcase_add_loop_test (tests, a_start_that_waits_ends, 0, 2);
   tcase_add_test (tests, a_busy_start_reports_progress);
   tcase_add_loop_test (tests, check_command_keeps_its_meaning, 0, 2);
+  tcase_add_test (tests, a_check_command_that_cannot_be_run_is_unknown);
   tcase_add_loop_test (tests, a_check_that_cannot_be_run_is_unknown, 0, 3);
   tcase_add_test (tests, maintenance_pauses_the_check_and_a_new_service_hears_of_it);
   tcase_add_test (tests, a_drill_makes_the_request_itself);

@@ -74,7 +74,7 @@ check_sickness (CsProblemSet *set, CsGroup *group)
   cs_problem_offer_on (problem, CS_REMEDY_LOG, sick->path, cs_resource_get_name (sick), cs_node_get_name (node));
   if (is_down && !cs_group_is_clone (group) && !cs_recovery_is_at (sick, CS_RECOVERY_REPORTING))
     cs_problem_offer (problem, CS_REMEDY_RETRY);
-  if (sick->check.evidence != CS_EVIDENCE_OUTDATED && *cs_resource_get_health_check (sick) != '\0')
+  if (sick->check.evidence != CS_EVIDENCE_OUTDATED && cs_resource_has_common_check (sick))
     cs_problem_offer_check (problem, sick);
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN);
   return problem;

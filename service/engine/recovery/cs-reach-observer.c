@@ -172,7 +172,7 @@ want_request (Pass *pass, CsGroup *group, Due due)
   Watch *watch = want (engine, due.request->key, WATCH_REQUEST, cs_ownership_get_token (engine, group), NULL);
 
   watch->patience_us = watch->reset_patience_us = inside_us * misses;
-  if (*cs_resource_get_health_check (resource) == '\0')
+  if (!cs_resource_has_common_check (resource))
     watch->reset_patience_us = MAX (watch->patience_us, RESET_PATIENCE_US);
   watch->is_connected &= cs_reach_is_connected (engine, due.address, pass->here);
   due.watch = watch;

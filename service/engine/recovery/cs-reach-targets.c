@@ -9,6 +9,7 @@
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
 #include "cs-health-url.h"
+#include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-outside-check.h"
 #include "cs-ownership.h"
@@ -32,15 +33,14 @@ get_setting (CsResource *resource)
   return cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK);
 }
 
-/* A CheckCommand counts once HealthCheckMisses is set for it, so that an upgrade adds no requests. */
+/* Release 0.5 repeats a CheckCommand only if HealthCheckMisses is set. */
 static const char *
-get_check (CsResource *resource)
+get_check (CsEngine *self, CsResource *resource)
 {
-  const char *check = cs_resource_get_health_check (resource);
-
-  if (*check == '\0' && resource->properties.values[CS_RESOURCE_HEALTH_CHECK_MISSES] != NULL)
-    return get_private (resource, "CheckCommand");
-  return check;
+  if (!cs_resource_has_common_check (resource) && resource->properties.values[CS_RESOURCE_HEALTH_CHECK_MISSES] == NULL
+      && !cs_level_is_reached (self->model, CS_LEVEL_7))
+    return "";
+  return cs_resource_get_health_check (resource);
 }
 
 static char *
@@ -85,7 +85,7 @@ add_address (CsEngine *self, const GPtrArray *networks, CsResource *resource)
 static void
 add_request (CsEngine *self, CsReachAddress *address, CsResource *served)
 {
-  const char *setting = get_setting (served), *check = get_check (served);
+  const char *setting = get_setting (served), *check = get_check (self, served);
   g_autofree char *url = NULL;
   CsReachRequest *request;
   gboolean is_guess;
@@ -129,7 +129,7 @@ add_requests (CsEngine *self, CsReachGroup *entry, const CsGroup *from, gboolean
       g_autoptr (GPtrArray) related = NULL;
       gboolean is_placed = FALSE;
 
-      if (*get_check (served) == '\0'
+      if (*get_check (self, served) == '\0'
           && (*get_setting (served) == '\0' || g_str_equal (get_setting (served), CS_OUTSIDE_CHECK_NONE)))
         continue;
       related = by_dependency ? list_related (self, served) : NULL;

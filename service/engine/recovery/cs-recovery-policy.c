@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-chosen-check.h"
 #include "cs-clone.h"
 #include "cs-recovery-policy.h"
 
@@ -68,12 +67,11 @@ get_restarts (CsResource *resource, const CsRecoveryCase *facts)
   return restarts;
 }
 
-/* FenceOnFailure needs a failure. RestartAction=none leaves a resource stopped if its CheckCommand fails. */
+/* FenceOnFailure needs a failure. */
 static gboolean
 must_fail (CsResource *resource)
 {
-  return cs_properties_get_boolean (&resource->properties, CS_RESOURCE_FENCE_ON_FAILURE)
-         || (cs_recovery_has_action (resource, "none") && *cs_resource_get_health_check (resource) == '\0');
+  return cs_properties_get_boolean (&resource->properties, CS_RESOURCE_FENCE_ON_FAILURE);
 }
 
 CsRecoveryStep

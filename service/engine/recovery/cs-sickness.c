@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-agreed-time.h"
+#include "cs-chosen-check.h"
 #include "cs-clone.h"
 #include "cs-decide.h"
 #include "cs-engine-state.h"
@@ -225,7 +226,7 @@ get_evidence (CsResource *resource)
   const CsResourceRun *run = cs_engine_resource_run (resource);
   CsEvidence evidence = resource->check.evidence;
 
-  if (g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "recover"))
+  if (cs_resource_check_demands_recovery (resource))
     return evidence == CS_EVIDENCE_HUNG ? evidence : CS_EVIDENCE_DEMANDED;
   if (has_waiting_provider (resource))
     return CS_EVIDENCE_STORAGE;

@@ -63,14 +63,10 @@ validate_resource (CsEngine        *self,
 static gboolean
 is_checked (const CsResource *resource)
 {
-  GVariant *command = g_hash_table_lookup (resource->private_properties, "CheckCommand");
-
   return *cs_resource_get_health_check (resource) != '\0'
          || cs_resource_has_trait (resource, CS_TRAIT_CHECKS_ITSELF)
          || (cs_health_is_url (cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK))
-             && !tests_only_port (resource, CS_RESOURCE_OUTSIDE_CHECK))
-         || (command != NULL && g_variant_is_of_type (command, G_VARIANT_TYPE_STRING)
-             && g_shell_parse_argv (g_variant_get_string (command, NULL), NULL, NULL, NULL));
+             && !tests_only_port (resource, CS_RESOURCE_OUTSIDE_CHECK));
 }
 
 /* Whether the group has an address and an application, but nothing asks whether the application answers. */

@@ -159,7 +159,7 @@ cs_health_check_acts (CsEngine *self, CsResource *resource)
   const char *action = get_text (resource, CS_RESOURCE_HEALTH_CHECK_ACTION);
 
   return *cs_resource_get_health_check (resource) != '\0'
-         && (g_str_equal (action, "recover")
+         && (cs_resource_check_demands_recovery (resource)
              || (g_str_equal (action, "auto") && cs_health_check_has_passed (self, resource)));
 }
 
@@ -190,7 +190,7 @@ cs_health_check_add_config (CsEngine *self, CsResource *resource, GVariantBuilde
   g_autofree char *host = NULL, *id = NULL;
   GVariantBuilder check;
 
-  if (*cs_resource_get_health_check (resource) == '\0')
+  if (!cs_resource_has_common_check (resource))
     {
       for (guint i = 0; i < G_N_ELEMENTS (shared); i++)
         if (properties->values[shared[i]] != NULL)

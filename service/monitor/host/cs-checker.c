@@ -111,9 +111,6 @@ judge (CsChecker *self, gint64 now)
 {
   if (self->answer < CS_ANSWER_MISSED)
     return CS_EVIDENCE_NONE;
-  if (self->spec->is_check_command)
-    return self->answer == CS_ANSWER_TIMED_OUT || judge_error (self) == CS_EVIDENCE_HUNG ? CS_EVIDENCE_HUNG
-                                                                                         : CS_EVIDENCE_DEMANDED;
   if (self->answer == CS_ANSWER_TIMED_OUT)
     return judge_silence (self, now);
   if (self->answer == CS_ANSWER_REFUSED)
@@ -125,7 +122,7 @@ judge (CsChecker *self, gint64 now)
 static gboolean
 is_too_new (const CsChecker *self, gint64 now)
 {
-  if (self->changed_at == 0 || self->spec->is_check_command)
+  if (self->changed_at == 0)
     return FALSE;
   if (self->evidence == CS_EVIDENCE_ERRORS)
     return now < self->changed_at + CALM_US;

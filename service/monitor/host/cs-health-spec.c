@@ -103,7 +103,8 @@ cs_health_spec_new (CsInstance *instance, GVariant *config)
   return finish (self, target, error);
 }
 
-/* Returns: (nullable): the CheckCommand of a module with %CLUSTER_RESOURCE_FLAG_CHECK_COMMAND */
+/* Returns: (nullable): the CheckCommand of a module with %CLUSTER_RESOURCE_FLAG_CHECK_COMMAND, as a health check that
+ * acts from the start and at its first miss */
 CsHealthSpec *
 cs_health_spec_new_for_module (CsInstance *instance, GVariant *config, guint is_alive_ms)
 {
@@ -116,7 +117,7 @@ cs_health_spec_new_for_module (CsInstance *instance, GVariant *config, guint is_
   if (timeout == NULL)
     return NULL;
   self = g_atomic_rc_box_new0 (CsHealthSpec);
-  self->is_check_command = self->is_trusted = TRUE;
+  self->is_trusted = TRUE;
   self->interval_ms = is_alive_ms;
   self->timeout_ms = g_variant_get_uint32 (timeout);
   self->misses = 1;
@@ -228,8 +229,6 @@ cs_health_spec_run (const CsHealthSpec *self, CsCall *call, GCancellable *cancel
     answer = cs_health_request_run (self->url, self->timeout_ms, message);
   else
     answer = run_command (self, call, cancellable, message);
-  if (answer == CS_ANSWER_UNKNOWN && self->is_check_command)
-    answer = CS_ANSWER_MISSED;
   if (answer != CS_ANSWER_PASSED && is_going_down != NULL && !g_cancellable_is_cancelled (cancellable)
       && is_going_down ())
     answer = CS_ANSWER_UNKNOWN;

@@ -17,7 +17,6 @@ typedef struct
   char *user, *directory;
   char **environment;
   guint interval_ms, timeout_ms, misses;
-  gboolean is_check_command; /* it is the module's CheckCommand, which also fails if it cannot be run */
   gboolean has_own_limits;   /* a user has chosen the timeout or the misses, so even a hang takes all of them */
   gboolean asks_holder;      /* the URL names a virtual IP address that follows the instances of this clone */
   gboolean only_reports;

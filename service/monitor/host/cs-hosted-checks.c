@@ -203,7 +203,7 @@ verify_start (CsHosted *self, gint64 now)
 }
 
 /* The first miss and any work count as progress for clusterd. Only the disk also extends PendingTimeoutMs, because a
- * process that spins would never end. CheckCommand has always had that limit. */
+ * process that spins would never end. */
 static void
 report_progress (CsHosted *self, gint64 now)
 {
@@ -217,7 +217,7 @@ report_progress (CsHosted *self, gint64 now)
   work = measure_work (self, now);
   if (!is_first && work == CS_LOAD_IDLE)
     return;
-  if (is_first || (work == CS_LOAD_DISK && !worst->spec->is_check_command))
+  if (is_first || work == CS_LOAD_DISK)
     self->pending_deadline = now + self->pending_timeout_ms * G_TIME_SPAN_MILLISECOND;
   self->checkpoint++;
   message = g_strdup_printf (_ ("waiting for the application: %s"), worst->message);
