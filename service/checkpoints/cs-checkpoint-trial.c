@@ -87,8 +87,7 @@ store_proof (CsCheckpointSlot *self)
   gboolean goes_back = self->rejected != 0 && self->rejected == head->serial;
   CsTransaction *change;
 
-  if (chunks == NULL || head->revision == 0
-      || (!goes_back && g_variant_equal (head->good, self->proven)))
+  if (chunks == NULL || head->revision == 0 || (!goes_back && g_variant_equal (head->good, self->proven)))
     {
       g_clear_pointer (&self->proven, g_variant_unref);
       return;
@@ -119,8 +118,7 @@ cs_checkpoint_trial_wants_fallback (CsCheckpointSlot *self, const CsCheckpointHe
 
   if (!cs_properties_get_boolean (properties, CS_RESOURCE_CHECKPOINT_FALLBACK))
     return FALSE;
-  if (failures.count == 0 || g_variant_n_children (head->good) == 0
-      || g_variant_equal (head->good, head->current))
+  if (failures.count == 0 || g_variant_n_children (head->good) == 0 || g_variant_equal (head->good, head->current))
     return FALSE;
   cs_tree_visit (cs_model_get_tree (self->model), nodes, count_cb, &failures);
   return failures.count >= FAILURES_BEFORE_FALLBACK;

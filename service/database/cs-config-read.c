@@ -222,8 +222,8 @@ reset_unmentioned (Reader *self, GError **error)
       if (changed != NULL && (object->is_new || !self->import->is_merge))
         apply_changed_default (self, key, changed);
       else if (!self->import->is_merge && !is_essential (object, spec->name)
-          && cs_tree_lookup (self->source->tree, key, NULL) != NULL
-          && cs_config_has_property (self->source, object->kind, spec))
+               && cs_tree_lookup (self->source->tree, key, NULL) != NULL
+               && cs_config_has_property (self->source, object->kind, spec))
         reset (self, key, spec, FALSE);
     }
   if (!self->import->is_merge)

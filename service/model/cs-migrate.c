@@ -150,14 +150,19 @@ cs_migrate_find_default (CsObjectKind kind, const CsResourceType *type, const ch
 
 /* Stores the defaults of the new object with the key @object, except those among the @chosen (nullable) values. */
 void
-cs_migrate_store_defaults (CsTransaction *change, const char *object, CsObjectKind kind, const CsResourceType *type, GVariant *chosen)
+cs_migrate_store_defaults (CsTransaction *change,
+                           const char *object,
+                           CsObjectKind kind,
+                           const CsResourceType *type,
+                           GVariant *chosen)
 {
   for (guint i = 0; i < G_N_ELEMENTS (changed_defaults); i++)
     {
       const CsChangedDefault *changed = &changed_defaults[i];
       g_autofree char *key = g_strconcat (object, "/", changed->property, NULL);
 
-      if (applies (changed, kind, type) && (chosen == NULL || !g_variant_lookup (chosen, changed->property, "&s", NULL)))
+      if (applies (changed, kind, type)
+          && (chosen == NULL || !g_variant_lookup (chosen, changed->property, "&s", NULL)))
         cs_transaction_set (change, key, g_variant_new_string (changed->value));
     }
 }

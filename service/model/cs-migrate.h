@@ -24,7 +24,11 @@ typedef struct
 } CsChangedDefault;
 
 const CsChangedDefault *cs_migrate_find_default (CsObjectKind kind, const CsResourceType *type, const char *property);
-void cs_migrate_store_defaults (CsTransaction *change, const char *object, CsObjectKind kind, const CsResourceType *type, GVariant *chosen);
+void cs_migrate_store_defaults (CsTransaction *change,
+                                const char *object,
+                                CsObjectKind kind,
+                                const CsResourceType *type,
+                                GVariant *chosen);
 void cs_migrate_keep_former_defaults (CsPropertyTable *table, CsObjectKind kind);
 
 void cs_migrate_change (CsModel *model, CsTree *tree, CsTransaction *change);

@@ -130,7 +130,8 @@ END_TEST
 int
 main (void)
 {
-  const TTest *tests[] = { old_defaults_are_listed_until_a_value_is_chosen, a_stored_choice_gets_its_present_name, a_stored_filter_gets_its_present_name_at_level_7 };
+  const TTest *tests[] = { old_defaults_are_listed_until_a_value_is_chosen, a_stored_choice_gets_its_present_name,
+                           a_stored_filter_gets_its_present_name_at_level_7 };
 
   return team_check_run ("old-values", tests, G_N_ELEMENTS (tests));
 }

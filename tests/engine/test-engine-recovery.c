@@ -283,7 +283,8 @@ START_TEST (a_check_command_acts_like_recover)
       team_add_type (team, "{'Name': <'program'>, 'Module': <'/p.so'>, 'Properties': <["
                            "('CheckCommand', 's', <''>, int64 0, int64 0, '', '', uint32 0, '')]>}");
       ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
-                               g_variant_new_parsed ("('app', 'program', @a{sv} {}, {'CheckCommand': <'test'>})"), NULL));
+                               g_variant_new_parsed ("('app', 'program', @a{sv} {}, {'CheckCommand': <'test'>})"),
+                               NULL));
       ck_assert_fine (team_do (team, 1, "resource:app", "Online", NULL, NULL));
       settle ();
       set_evidence (harmless[i]);

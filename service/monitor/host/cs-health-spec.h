@@ -17,8 +17,8 @@ typedef struct
   char *user, *directory;
   char **environment;
   guint interval_ms, timeout_ms, misses;
-  gboolean has_own_limits;   /* a user has chosen the timeout or the misses, so even a hang takes all of them */
-  gboolean asks_holder;      /* the URL names a virtual IP address that follows the instances of this clone */
+  gboolean has_own_limits; /* a user has chosen the timeout or the misses, so even a hang takes all of them */
+  gboolean asks_holder;    /* the URL names a virtual IP address that follows the instances of this clone */
   gboolean only_reports;
   gboolean is_trusted; /* it acts without having passed in this run */
   char *id;            /* (nullable): of the configuration of a HealthCheck */
