@@ -117,8 +117,7 @@
       Three methods are for a resource whose configuration has `CheckpointVersions`. Their arguments
       are its ID and the path of a checkpoint, and they need the option `type`. `LoadCheckpoint` returns the
       cluster's version and this node's record, `SaveCheckpoint` stores a new version, and `NoteCheckpoint`
-      changes the record. A chunk of the current version may be saved with its digest alone. The signal Saved is not
-      used for such a resource.
+      changes the record. A chunk of the current version may be saved with its digest alone.
 
       `ListOpenDisks` takes the ID of a resource and the options `type`, `hypervisor` and
       `max-age-ms`. It sends the type the control verb `open-disks` on every node, and returns a dictionary for each

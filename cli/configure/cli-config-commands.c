@@ -179,28 +179,18 @@ write_private (Writer *self)
   cli_script_end (self->script, add_private (self, FALSE));
 }
 
-/* An object that does not store @property has the default of an earlier release, which a new one would not get. */
-static void
-write_former_default (Writer *self, const char *property, const char *former)
-{
-  g_autoptr(GVariant) stored = get_stored (self, "", property);
-  g_autofree char *word = g_strconcat (property, "=", former, NULL);
-
-  if (stored == NULL)
-    write_command (self, "set", word);
-}
-
 /* For an object that exists without a command. */
 static void
 write_settings (Writer *self)
 {
-  g_autoptr(GVariant) policy = get_stored (self, "", "FencingPolicy");
+  g_autoptr(GVariant) policy = get_stored (self, "", "FencingPolicy"), on_stop_failure = get_stored (self, "", "OnStopFailure");
+  g_autoptr(GVariant) on_lease_lost = get_stored (self, "", "OnLeaseLost");
 
-  if (self->object->kind->id == CLUSTER_KIND_CLUSTER)
-    {
-      write_former_default (self, "OnStopFailure", "block");
-      write_former_default (self, "OnLeaseLost", "terminate");
-    }
+  /* A missing key stands for the default of an earlier release. */
+  if (self->object->kind->id == CLUSTER_KIND_CLUSTER && on_stop_failure == NULL)
+    write_command (self, "set", "OnStopFailure=block");
+  if (self->object->kind->id == CLUSTER_KIND_CLUSTER && on_lease_lost == NULL)
+    write_command (self, "set", "OnLeaseLost=terminate");
   begin (self, "set");
   if (policy != NULL && g_variant_is_of_type (policy, G_VARIANT_TYPE_STRING) && g_str_equal (g_variant_get_string (policy, NULL), "none"))
     cli_script_add_option (self->script, "confirm", cli_object_get_name (self->object));
@@ -346,14 +336,15 @@ write_possible_owners (Writer *self, const char *const *owners)
     }
 }
 
+/* A new resource gets SafeWithoutFencing=auto if its type has that trait. A missing key stands for “no”. */
 static void
 write_default_safety (Writer *self)
 {
   const CliObject *type = cli_model_get_type (self->model, self->object);
-  g_autoptr(GVariant) traits = type != NULL ? cli_object_get (type, "Traits") : NULL;
+  g_autoptr(GVariant) traits = type != NULL ? cli_object_get (type, "Traits") : NULL, stored = get_stored (self, "", "SafeWithoutFencing");
 
-  if (traits != NULL && g_variant_lookup (traits, "SafeWithoutFencing", "&s", NULL))
-    write_former_default (self, "SafeWithoutFencing", "no");
+  if (stored == NULL && traits != NULL && g_variant_lookup (traits, "SafeWithoutFencing", "&s", NULL))
+    write_command (self, "set", "SafeWithoutFencing=no");
 }
 
 static void

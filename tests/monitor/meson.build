@@ -105,6 +105,10 @@ test('monitor-checkpoints', executable('test-checkpoints', 'test-checkpoints.c',
 
 test('checkpoint-passes', executable('test-checkpoint-passes', 'test-checkpoint-passes.c', link_with: checkpoint_host,
   include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [checkpoints_dep, check_dep]),
+  suite: 'monitor')
+
+test('checkpoint-formats', executable('test-checkpoint-formats', 'test-checkpoint-formats.c', link_with: checkpoint_host,
+  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [checkpoints_dep, check_dep]),
   args: files('../compat/checkpoint-format.txt'), suite: 'monitor')
 
 test('checkpoint-changes', executable('test-checkpoint-changes', 'test-checkpoint-changes.c', link_with: checkpoint_host,
