@@ -10,62 +10,10 @@
 #include "admin-sequence.h"
 #include "admin-value.h"
 #include "admin-versions.h"
+#include "cluster-plan-text.h"
 
 /* Of the deleted objects that a warning names. */
 #define MAX_DELETED 6
-
-/* of each step: action, object, name, node, expected milliseconds */
-#define STEPS_TYPE G_VARIANT_TYPE ("a(sossu)")
-
-static const struct
-{
-  const char *action;
-  const char *text;
-} actions[] = {
-  /* Translators: the first %s is a resource, the second a node */
-  { "online", N_("Bring %s online on %s") },
-  /* Translators: the first %s is a resource, the second a node */
-  { "offline", N_("Take %s offline on %s") },
-  /* Translators: the first %s is a resource, the second a node */
-  { "promote", N_("Promote %s on %s") },
-  /* Translators: the first %s is a resource, the second a node */
-  { "demote", N_("Demote %s on %s") },
-  /* Translators: the first %s is a resource, the second a node */
-  { "migrate", N_("Migrate %s live to %s") },
-  /* Translators: the first %s is a resource, the second a node */
-  { "test", N_("Test the configuration of %s on %s") },
-  /* Translators: the first %s is a resource, the second a node */
-  { "reload", N_("Reload %s on %s") },
-  /* Translators: the first %s is a file, the second a node */
-  { "copy", N_("Copy %s to %s") },
-  /* Translators: the first %s is a file, the second a node */
-  { "remove", N_("Remove %s from %s") },
-  /* Translators: the first %s is an account, the second a node */
-  { "create-user", N_("Create the user %s on %s") },
-  { "create-user-group", N_("Create the user group %s on %s") },
-  { "add-member", N_("Add %s on %s") },
-};
-
-static gboolean
-is_measured (GVariant   *plan,
-             const char *group)
-{
-  g_autoptr(GVariant) value = g_variant_lookup_value (plan, "unmeasured", G_VARIANT_TYPE_STRING_ARRAY);
-  g_autofree const char **names = value != NULL ? g_variant_get_strv (value, NULL) : NULL;
-
-  return names == NULL || (group != NULL ? !g_strv_contains (names, group) : names[0] == NULL);
-}
-
-static char *
-format_step (const char *action,
-             const char *name,
-             const char *node)
-{
-  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
-    if (g_str_equal (actions[i].action, action))
-      return g_strdup_printf (_(actions[i].text), name, node);
-  return g_strdup (name);
-}
 
 static gboolean
 is_configuration (GVariant *steps,
@@ -82,7 +30,7 @@ static void
 add_steps (AdminPlan *self,
            GVariant  *plan)
 {
-  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
+  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", CLUSTER_PLAN_STEPS_TYPE);
   gsize n_steps = steps != NULL ? g_variant_n_children (steps) : 0;
   gboolean is_only_configuration = n_steps == 0 || is_configuration (steps, n_steps - 1);
 
@@ -102,7 +50,7 @@ add_steps (AdminPlan *self,
           self->migrates = TRUE;
           self->is_measured = FALSE;
         }
-      g_ptr_array_add (self->steps, format_step (action, name, node));
+      g_ptr_array_add (self->steps, is_configuration (steps, i) ? g_strdup (name) : cluster_plan_title_step (action, name, node));
       g_ptr_array_add (self->times, expected_ms > 0 ? admin_duration_format (expected_ms) : g_strdup (""));
     }
 }
@@ -112,7 +60,7 @@ static GHashTable *
 find_places (GVariant      *plan,
              ClusterClient *client)
 {
-  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
+  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", CLUSTER_PLAN_STEPS_TYPE);
   GHashTable *places = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
 
   for (gsize i = 0; steps != NULL && i < g_variant_n_children (steps); i++)
@@ -143,7 +91,7 @@ admin_plan_dup_time (GVariant   *plan,
                      const char *group,
                      guint       duration_ms)
 {
-  return is_measured (plan, group) ? admin_duration_format (duration_ms) : g_strdup (_("unknown (not measured yet)"));
+  return cluster_plan_is_measured (plan, group) ? admin_duration_format (duration_ms) : g_strdup (_("unknown (not measured yet)"));
 }
 
 /* What becomes of each group: first of those that are interrupted, then of those that only start. */
@@ -182,7 +130,7 @@ add_promotions (AdminPlan *self,
                 GVariant  *plan,
                 gboolean   is_clean)
 {
-  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
+  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", CLUSTER_PLAN_STEPS_TYPE);
   g_autoptr(GHashTable) demoted = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (gsize i = 0; steps != NULL && i < g_variant_n_children (steps); i++)
@@ -314,7 +262,7 @@ admin_plan_new_full (GVariant      *plan,
   self->warnings = g_ptr_array_new_with_free_func (g_free);
   self->files = admin_versions_list_planned (plan, client);
   g_variant_lookup (plan, "duration-ms", "u", &self->duration_ms);
-  self->is_measured = is_measured (plan, NULL);
+  self->is_measured = cluster_plan_is_measured (plan, NULL);
   add_steps (self, plan);
   add_promotions (self, plan, is_clean);
   add_changes (self, plan, client);

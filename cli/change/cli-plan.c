@@ -8,29 +8,7 @@
 #include "cli-line.h"
 #include "cli-plan.h"
 #include "cli-time.h"
-
-/* of each step: action, object, name, node, expected milliseconds */
-#define STEPS_TYPE G_VARIANT_TYPE ("a(sossu)")
-
-static const struct
-{
-  const char *action;
-  const char *text;
-} actions[] = {
-  { "online", N_("bring %s online on %s") },
-  { "offline", N_("take %s offline on %s") },
-  { "migrate", N_("migrate %s live to %s") },
-  { "promote", N_("promote %s on %s") },
-  { "demote", N_("demote %s on %s") },
-  { "test", N_("test the configuration of %s on %s") },
-  { "reload", N_("reload %s on %s") },
-  { "hand-back", N_("leave %s running on %s") },
-  { "copy", N_("copy %s to %s") },
-  { "remove", N_("remove %s from %s") },
-  { "create-user", N_("create the user %s on %s") }, { "create-user-group", N_("create the user group %s on %s") },
-  { "add-member", N_("add %s on %s") },
-  { "configure", N_("configuration: %s") },
-};
+#include "cluster-plan-text.h"
 
 /**
  * cli_plan_has_warnings:
@@ -44,18 +22,6 @@ cli_plan_has_warnings (GVariant *plan)
   g_autoptr(GVariant) warnings = g_variant_lookup_value (plan, "warnings", G_VARIANT_TYPE_STRING_ARRAY);
 
   return warnings != NULL && g_variant_n_children (warnings) > 0;
-}
-
-/* A step as people read it, not yet clean for a terminal. */
-static char *
-format_step (const char *action,
-             const char *name,
-             const char *node)
-{
-  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
-    if (g_str_equal (actions[i].action, action))
-      return g_strdup_printf (_(actions[i].text), name, node);
-  return g_strdup_printf ("%s %s %s", action, name, node);
 }
 
 static void
@@ -77,7 +43,7 @@ static void
 print_steps (CliContext *context,
              GVariant   *plan)
 {
-  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
+  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", CLUSTER_PLAN_STEPS_TYPE);
   g_autoptr(GVariant) changes = g_variant_lookup_value (plan, "changes", G_VARIANT_TYPE ("aa{sv}"));
   g_autoptr(GHashTable) names = cli_difference_list_names (changes);
   gsize n_steps = steps != NULL ? g_variant_n_children (steps) : 0;
@@ -95,7 +61,7 @@ print_steps (CliContext *context,
       g_autofree char *text = NULL;
 
       g_variant_get_child (steps, i, "(&s&o&s&su)", &action, NULL, &name, &node, &expected_ms);
-      text = format_step (action, name, node);
+      text = cluster_plan_describe_step (action, name, node);
       print_line (context, i + 1, text, expected_ms);
     }
   for (gsize i = 0; i < n_changes; i++)
@@ -128,18 +94,6 @@ print_moves (CliContext *context,
     }
 }
 
-/* Whether every step of @group has been timed before. @group: (nullable): NULL for all groups */
-static gboolean
-is_measured (GVariant   *plan,
-             const char *group)
-{
-  g_autofree const char **names = NULL;
-
-  if (!g_variant_lookup (plan, "unmeasured", "^a&s", &names))
-    return TRUE;
-  return group != NULL ? !g_strv_contains (names, group) : names[0] == NULL;
-}
-
 static void
 print_interruptions (CliContext *context,
                      GVariant   *plan)
@@ -160,7 +114,7 @@ print_interruptions (CliContext *context,
       if (duration_ms == G_MAXUINT32)
         cli_terminal_print (&context->out, CLI_COLOUR_WARNING,
                             _("Clients of %s lose service until it is brought online again.\n"), clean);
-      else if (!is_measured (plan, name))
+      else if (!cluster_plan_is_measured (plan, name))
         cli_terminal_print (&context->out, CLI_COLOUR_WARNING, _("Clients of %s lose service for an unknown time (not measured yet).\n"), clean);
       else
         cli_terminal_print (&context->out, CLI_COLOUR_WARNING, _("Clients of %s lose service for about %s.\n"),
@@ -248,7 +202,7 @@ print_text (CliContext *context,
   cli_plan_print_notes (&context->out, plan);
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   time = cli_time_format_duration ((gint64) duration_ms * 1000);
-  if (duration_ms > 0 && is_measured (plan, NULL))
+  if (duration_ms > 0 && cluster_plan_is_measured (plan, NULL))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("Estimated total time: %s.\n"), time);
   print_interruptions (context, plan);
   cli_plan_print_warnings (&context->out, plan);
@@ -294,7 +248,7 @@ plan_to_json (CliModel *model,
 
   g_variant_iter_init (&iter, plan);
   while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
-    if (g_str_equal (name, "steps") && g_variant_is_of_type (value, STEPS_TYPE))
+    if (g_str_equal (name, "steps") && g_variant_is_of_type (value, CLUSTER_PLAN_STEPS_TYPE))
       json_object_set_array_member (object, name, steps_to_json (model, value));
     else
       cli_json_add (object, model, name, value);

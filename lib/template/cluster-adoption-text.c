@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-adoption-text.h"
+#include "cluster-plan-text.h"
 #include "cluster-template-list.h"
 
 /* Returns an empty string if @key is missing. */
@@ -102,44 +103,6 @@ cluster_adoption_name_templates (GVariant *unit)
   return g_string_free (names, FALSE);
 }
 
-static const char *
-get_step_format (const char *verb)
-{
-  static const char *const formats[][2] = {
-    /* clang-format off */
-    { "create", N_("Create group “%s” on %s") },
-    { "leave", N_("Leave the data in %s on %s; each node keeps its own") },
-    { "copy", N_("Copy %s to %s") },
-    { "remove", N_("Remove %s from %s") },
-    { "keep-local", N_("Keep the service with the data in %s; if %s is lost, the group waits for it") },
-    { "guard", N_("Let %s start on %s only while the group runs there, also at boot") },
-    { "resume", N_("Finish the interrupted adoption of “%s” on %s") },
-    { "create-user", N_("Create the user %s on %s") },
-    { "create-user-group", N_("Create the user group %s on %s") },
-    { "add-member", N_("Add %s on %s") },
-    { "stop", N_("Stop %s on %s") },
-    { "start", N_("Start %s on %s") },
-    { "adopt", N_("Take over %s on %s without an interruption") },
-    { "adopt-offline", N_("Take over %s on %s, and leave it off") },
-    { "move", N_("Move group “%s” to %s") },
-    { "add-address", N_("Add the address %s on %s") },
-    { "create-volume", N_("Create a replicated volume of %s on %s; its traffic is not encrypted") },
-    { "open-volume", N_("Use the data of the kept volume “%s” on %s; nothing is copied") },
-    { "import", N_("Copy %s from %s to the volume, while the application keeps running") },
-    { "last-pass", N_("Stop “%s” on %s for the last pass of the copy, and start it on the volume") },
-    { "keep-originals", N_("Keep the original files as %s on %s") },
-    { "durability", N_("%s (found on %s)") },
-    { "unfenced", N_("Let “%s” fail over to %s without fencing. No synced write is lost, but for some seconds an "
-                     "isolated node can serve old data, accept writes that it does not sync, and contact other systems") },
-    /* clang-format on */
-  };
-
-  for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
-    if (g_str_equal (formats[i][0], verb))
-      return _ (formats[i][1]);
-  return "%s (%s)";
-}
-
 /* Returns: (element-type utf8): a line for each step. The same step on several nodes is one line. */
 GPtrArray *
 cluster_adoption_describe_steps (GVariant *plan)
@@ -166,7 +129,7 @@ cluster_adoption_describe_steps (GVariant *plan)
           append_once (nodes, node);
           g_ptr_array_remove_index (steps, i);
         }
-      g_ptr_array_add (lines, g_strdup_printf (get_step_format (verb), name, nodes->str));
+      g_ptr_array_add (lines, cluster_plan_title_step (verb, name, nodes->str));
     }
   return lines;
 }

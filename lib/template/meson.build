@@ -7,6 +7,7 @@ cluster_template_dep = declare_dependency(
     'cluster-answers.c',
     'cluster-blueprint-arguments.c',
     'cluster-blueprint.c',
+    'cluster-plan-text.c',
     'cluster-reader.c',
     'cluster-template-checks.c',
     'cluster-template-group.c',
