@@ -5,16 +5,15 @@
 
 #include "admin-aim.h"
 #include "admin-procedure.h"
-#include "cluster-adoption-text.h"
 #include "cluster-endpoint.h"
 #include "cluster-shell.h"
 #include "cluster-translate.h"
+#include "cluster-volume-change.h"
 
 /* Calls that are sent one after the other until one fails, and the commands that do the same. It runs once.
  * It bypasses the client's calls, because the copy to a new volume can outlast their time limit. */
 
 #define TIMEOUT_MS (10 * 60 * 1000)
-#define CONTROL_TIMEOUT_MS 100000
 #define REPEAT_MS 500
 #define MAX_REPEATS 600
 
@@ -84,12 +83,7 @@ unpack (GVariant *reply)
 static char *
 find_problem (const Call *call, GVariant *output)
 {
-  g_autoptr (GPtrArray) problems = cluster_adoption_get_list (output, "problems");
-
-  if (call->node == NULL || problems->len == 0)
-    return NULL;
-  return g_strdup_printf (_ ("Node “%s” cannot hold the volume: %s"), call->node,
-                          cluster_adoption_get_text (problems->pdata[0], "message"));
+  return call->node != NULL ? cluster_volume_describe_problem (call->node, output) : NULL;
 }
 
 static void
@@ -125,22 +119,17 @@ replied_cb (GObject *source, GAsyncResult *result, gpointer task)
     }
 }
 
-/* The check of a node gets the owners of the data that the check before it has reported. */
 static GVariant *
 complete (AdminProcedure *self, const Call *call)
 {
-  g_autoptr (GVariant) owners = NULL, input = NULL, options = NULL;
-  GVariantDict all;
+  g_autoptr (GVariant) input = NULL, options = NULL;
   const char *verb;
 
-  if (call->node != NULL && self->replies->len > 0)
-    owners = g_variant_lookup_value (self->replies->pdata[self->replies->len - 1], "owners", NULL);
-  if (owners == NULL)
+  if (call->node == NULL || self->replies->len == 0)
     return call->parameters;
   g_variant_get (call->parameters, "(&s@a{sv}@a{sv})", &verb, &input, &options);
-  g_variant_dict_init (&all, input);
-  g_variant_dict_insert_value (&all, "owners", owners);
-  return g_variant_new ("(s@a{sv}@a{sv})", verb, g_variant_dict_end (&all), options);
+  return g_variant_new ("(s@a{sv}@a{sv})", verb,
+                        cluster_volume_complete_input (input, self->replies->pdata[self->replies->len - 1]), options);
 }
 
 /* Takes @task. */
@@ -244,7 +233,7 @@ admin_procedure_add_control (AdminProcedure *self,
 {
   g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
 
-  g_variant_dict_insert (&options, "timeout-ms", "u", CONTROL_TIMEOUT_MS);
+  g_variant_dict_insert (&options, "timeout-ms", "u", CLUSTER_VOLUME_CONTROL_TIMEOUT_MS);
   if (node != NULL)
     g_variant_dict_insert (&options, "node", "o", cluster_object_get_path (node));
   admin_procedure_add (self, object, "Control",

@@ -7,13 +7,39 @@
 #include "cli-change.h"
 #include "cli-json.h"
 #include "cli-volume.h"
+#include "cluster-volume-change.h"
 #include "cluster-volume-record.h"
 
 /* The verbs of `cluster volume` that change something. They set properties, and send control verbs to the module. */
 
-#define CONTROL_TIMEOUT_MS 100000
 #define GROWTH_WAIT (300 * G_TIME_SPAN_SECOND)
 #define GROWTH_PAUSE_US 500000
+
+static gpointer
+find_node (gpointer model, const char *name)
+{
+  return (gpointer) cli_model_lookup (model, cluster_kind_find ("node"), name);
+}
+
+static gpointer
+get_object (gpointer model, const char *path)
+{
+  return (gpointer) cli_model_get (model, path);
+}
+
+static const char *
+get_path (gpointer object)
+{
+  return ((CliObject *) object)->path;
+}
+
+static GVariant *
+get_value (gpointer object, const char *property)
+{
+  return cli_object_get (object, property);
+}
+
+#define SOURCE(context) (&(ClusterVolumeSource){ (context)->model, find_node, get_object, get_path, get_value })
 
 /* @node may be NULL. @input is floating. */
 static GVariant *
@@ -27,7 +53,7 @@ control (CliContext *context,
   g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
   g_autoptr (GVariant) reply = NULL;
 
-  g_variant_dict_insert (&options, "timeout-ms", "u", CONTROL_TIMEOUT_MS);
+  g_variant_dict_insert (&options, "timeout-ms", "u", CLUSTER_VOLUME_CONTROL_TIMEOUT_MS);
   if (node != NULL)
     g_variant_dict_insert (&options, "node", "o", node->path);
   reply =
@@ -36,85 +62,50 @@ control (CliContext *context,
   return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 }
 
+static GVariant *
+control_type (CliContext *context, const CliObject *node, const char *verb, GVariant *input, GError **error)
+{
+  g_autoptr (GVariant) owned = g_variant_ref_sink (input);
+  const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, error);
+
+  return type != NULL ? control (context, type, node, verb, owned, error) : NULL;
+}
+
 /* Sends @verb to the type on @node. A problem in the reply is an error. */
 static GVariant *
 ask_node (CliContext *context, const CliObject *node, const char *verb, GVariant *input, GError **error)
 {
-  g_autoptr (GVariant) owned = g_variant_ref_sink (input);
-  const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, error);
-  g_autoptr (GVariant) output = type != NULL ? control (context, type, node, verb, owned, error) : NULL;
-  g_autoptr (GPtrArray) problems = output != NULL ? cli_adopt_get_list (output, "problems") : NULL;
+  g_autoptr (GVariant) output = control_type (context, node, verb, input, error);
+  g_autofree char *problem =
+    output != NULL ? cluster_volume_describe_problem (cli_object_get_name (node), output) : NULL;
 
-  if (problems == NULL || problems->len == 0)
+  if (problem == NULL)
     return g_steal_pointer (&output);
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _ ("Node “%s” cannot hold the volume: %s"),
-               cli_object_get_name (node), cli_adopt_get_text (problems->pdata[0], "message"));
+  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, problem);
   return NULL;
 }
 
-/* Whether @node has the software, the space and the network for a copy of @resource. @changes is floating, and
- * overrides its properties. */
+/* Sends the calls that change nothing, and removes them from @calls. */
 static gboolean
-check_node (CliContext *context, const CliObject *resource, const CliObject *node, GVariant *changes, GError **error)
+run_checks (CliContext *context, GPtrArray *calls, GError **error)
 {
-  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties"),
-                       attributes = cli_object_get (node, "Attributes"), owned = g_variant_ref_sink (changes),
-                       output = NULL;
-  g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (properties);
-  const char *pool = "", *key;
-  GVariantIter iter;
-  GVariant *value;
+  g_autoptr (GVariant) output = NULL;
 
-  if (attributes != NULL)
-    g_variant_lookup (attributes, CLUSTER_VOLUME_POOL, "&s", &pool);
-  g_variant_dict_insert (&input, "pool", "s", pool);
-  g_variant_dict_insert (&input, "node", "s", cli_object_get_name (node));
-  for (g_variant_iter_init (&iter, owned); g_variant_iter_loop (&iter, "{&sv}", &key, &value);)
-    g_variant_dict_insert_value (&input, key, value);
-  output = ask_node (context, node, "check-pool", g_variant_dict_end (&input), error);
-  return output != NULL;
-}
+  while (((ClusterVolumeCall *) calls->pdata[0])->phase < CLUSTER_VOLUME_CHANGE)
+    {
+      const ClusterVolumeCall *call = calls->pdata[0];
+      g_autoptr (GVariant) previous = g_steal_pointer (&output);
 
-/* Returns the owners of the data, as the node @name has them. The list is empty if that node cannot tell. */
-static GVariant *
-ask_for_owners (CliContext *context, const CliObject *resource, const char *name)
-{
-  const CliObject *node = cli_model_lookup (context->model, cluster_kind_find ("node"), name);
-  const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, NULL);
-  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties"), output = NULL;
-  GVariant *owners = NULL;
-
-  if (node != NULL && type != NULL && properties != NULL)
-    output = control (context, type, node, "check-create", properties, NULL);
-  if (output != NULL)
-    owners = g_variant_lookup_value (output, "owners", NULL);
-  return owners != NULL ? owners : g_variant_ref_sink (g_variant_new ("a(suuss)", NULL));
-}
-
-/* The old copy is kept, so the new one needs its full size even on the same node. */
-static gboolean
-check_replacement (CliCommand *command, const CliObject *resource, const CliObject *node, GError **error)
-{
-  g_autoptr (GVariant) volume = cli_volume_find (command->context, command->words[0], error);
-  g_autoptr (GPtrArray) copies = volume != NULL ? cli_adopt_get_list (volume, "copies") : NULL;
-  g_autoptr (GVariant) owners = NULL;
-  const char *peer = "", *peer_node = "";
-  guint port = 0;
-
-  if (volume == NULL)
-    return FALSE;
-  g_variant_lookup (volume, "port", "u", &port);
-  for (guint i = 0; i < copies->len; i++)
-    if (!g_str_equal (cli_adopt_get_text (copies->pdata[i], "node"), command->words[1]))
-      {
-        peer = cli_adopt_get_text (copies->pdata[i], "address");
-        peer_node = cli_adopt_get_text (copies->pdata[i], "node");
-      }
-  owners = ask_for_owners (command->context, resource, peer_node);
-  return check_node (
-    command->context, resource, node,
-    g_variant_new_parsed ("{'is-replacement': <true>, 'peer': <%s>, 'port': <%u>, 'owners': %v}", peer, port, owners),
-    error);
+      if (call->phase == CLUSTER_VOLUME_ASK)
+        output = control_type (context, call->object, call->verb, call->arguments, NULL);
+      else
+        output = ask_node (context, call->object, call->verb,
+                           cluster_volume_complete_input (call->arguments, previous), error);
+      if (output == NULL && call->phase == CLUSTER_VOLUME_CHECK)
+        return FALSE;
+      g_ptr_array_remove_index (calls, 0);
+    }
+  return TRUE;
 }
 
 static const CliObject *
@@ -163,34 +154,33 @@ cli_volume_run_pool (CliCommand *command, GError **error)
 {
   CliModel *model = cli_context_get_model (command->context, error);
   const CliObject *node = model != NULL ? cli_model_find (model, "node", command->words[0], error) : NULL;
+  g_autoptr (GPtrArray) calls = NULL;
   g_autofree char *reference = NULL;
-  g_autoptr (GVariant) output = NULL;
+  const ClusterVolumeCall *change;
 
-  if (node != NULL)
-    output = ask_node (command->context, node, "check-pool", g_variant_new_parsed ("{'pool': <%s>}", command->words[1]),
-                       error);
-  if (output == NULL)
+  if (node == NULL)
     return CLI_EXIT_GENERAL;
+  calls = cluster_volume_list_pool_calls (SOURCE (command->context), (gpointer) node, command->words[1]);
+  if (!run_checks (command->context, calls, error))
+    return CLI_EXIT_GENERAL;
+  change = calls->pdata[0];
   reference = cli_object_get_reference (node);
   return run_call (
     command,
-    cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, "SetAttribute",
-                  g_variant_new ("(sss)", cli_object_get_name (node), CLUSTER_VOLUME_POOL, command->words[1])),
+    cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, change->method, change->arguments),
     error);
 }
 
-/* The nodes grow their copies, then DRBD and then the file system, which is no operation of the cluster. */
 static CliExit
-await_growth (CliContext *context, const char *name, const char *size, GError **error)
+await_growth (CliContext *context, const char *name, const ClusterVolumeCall *call, GError **error)
 {
   for (gint64 end = g_get_monotonic_time () + GROWTH_WAIT; g_get_monotonic_time () < end; g_usleep (GROWTH_PAUSE_US))
     {
       const CliObject *resource = find_resource (context, name, error);
-      g_autoptr (GVariant) output = NULL;
+      g_autoptr (GVariant) output =
+        resource != NULL ? control (context, resource, NULL, call->verb, call->arguments, error) : NULL;
       gboolean is_growing = FALSE;
 
-      if (resource != NULL)
-        output = control (context, resource, NULL, "growth", g_variant_new_parsed ("{'Size': <%s>}", size), error);
       if (output == NULL)
         return CLI_EXIT_GENERAL;
       g_variant_lookup (output, "growing", "b", &is_growing);
@@ -205,70 +195,68 @@ await_growth (CliContext *context, const char *name, const char *size, GError **
 CliExit
 cli_volume_run_grow (CliCommand *command, GError **error)
 {
-  const CliObject *resource = find_resource (command->context, command->words[0], error);
-  g_autoptr (GPtrArray) owners = resource != NULL ? cli_adopt_get_list (resource->properties, "PossibleOwners") : NULL;
-  const CliOptions *options = command->context->options;
-  gboolean waits;
+  CliContext *context = command->context;
+  const CliObject *resource = find_resource (context, command->words[0], error);
+  g_autoptr (GPtrArray) calls = NULL;
+  const ClusterVolumeCall *change;
   CliExit code;
 
   if (resource == NULL)
     return CLI_EXIT_GENERAL;
-  for (guint i = 0; i < owners->len; i++)
-    {
-      const CliObject *node = cli_model_get (command->context->model, g_variant_get_string (owners->pdata[i], NULL));
-
-      if (node != NULL
-          && !check_node (command->context, resource, node, g_variant_new_parsed ("{'Size': <%s>}", command->words[1]),
-                          error))
-        return CLI_EXIT_GENERAL;
-    }
-  waits = !options->plan && !options->no_wait && g_str_equal (cli_object_get_string (resource, "State"), "online");
-  code = run_call (command,
-                   cli_call_new_for_object (resource, "SetPrivateProperties",
-                                            g_variant_new_parsed ("({'Size': <%s>},)", command->words[1])),
-                   error);
-  return code == CLI_EXIT_DONE && waits ? await_growth (command->context, command->words[0], command->words[1], error)
-                                        : code;
+  calls = cluster_volume_list_growth_calls (SOURCE (context), (gpointer) resource, command->words[1]);
+  if (!run_checks (context, calls, error))
+    return CLI_EXIT_GENERAL;
+  change = calls->pdata[0];
+  code = run_call (command, cli_call_new_for_object (resource, change->method, change->arguments), error);
+  if (code != CLI_EXIT_DONE || calls->len == 1 || context->options->plan || context->options->no_wait)
+    return code;
+  return await_growth (context, command->words[0], calls->pdata[1], error);
 }
 
-/* Does nothing if @node (nullable) is as wanted already, so that an interrupted replacement can be repeated. */
-static gboolean
-set_owner (CliContext *context, const CliObject *resource, const CliObject *node, gboolean is_wanted, GError **error)
+/* Sends @calls, which are all for the resource, and reports what its module has said. */
+static CliExit
+run_changes (CliContext *context, const GPtrArray *calls, GError **error)
 {
-  g_autoptr (GVariant) reply = NULL;
-  g_autofree const char **owners = NULL;
+  g_autoptr (GVariant) no_options = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
+  g_autofree char *message = NULL;
 
-  if (node == NULL || !g_variant_lookup (resource->properties, "PossibleOwners", "^a&o", &owners)
-      || (owners[0] == NULL || g_strv_contains (owners, node->path)) == is_wanted)
-    return TRUE;
-  reply = cli_context_call (context, resource->path, "Resource", is_wanted ? "AddPossibleOwner" : "RemovePossibleOwner",
-                            g_variant_new ("(oa{sv})", node->path, NULL), "(oa{sv})", error);
-  return reply != NULL;
+  for (guint i = 0; i < calls->len; i++)
+    {
+      const ClusterVolumeCall *call = calls->pdata[i];
+      g_autoptr (GVariant) reply = NULL;
+
+      if (call->verb != NULL)
+        reply = control (context, call->object, NULL, call->verb, call->arguments, error);
+      else
+        reply = cli_context_call (context, get_path (call->object), "Resource", call->method,
+                                  cli_call_join (call->arguments, no_options), "(oa{sv})", error);
+      if (reply == NULL)
+        return CLI_EXIT_GENERAL;
+      if (call->verb != NULL && message == NULL)
+        message = g_strdup (cli_adopt_get_text (reply, "message"));
+    }
+  return report (context, message);
 }
 
-/* The old node may have been removed from the cluster. */
 CliExit
 cli_volume_run_replace (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   const char *old = command->words[1], *new = command->words[2] != NULL ? command->words[2] : old;
-  const CliObject *resource = find_resource (command->context, command->words[0], error);
+  const CliObject *resource = find_resource (context, command->words[0], error);
   const CliObject *node = resource != NULL ? cli_model_find_exactly (context->model, "node", new, error) : NULL;
+  g_autofree char *record = node != NULL ? cli_volume_dup_record (context, resource, error) : NULL;
   g_autofree char *question = g_strdup_printf (
     _ ("Give up the copy of “%s” on node “%s”? The volume has one copy until the new one is complete."),
     command->words[0], old);
-  gboolean moves = !g_str_equal (old, new);
-  g_autoptr (GVariant) output = NULL;
+  g_autoptr (GPtrArray) calls = NULL;
 
-  if (node == NULL || !check_replacement (command, resource, node, error)
-      || !cli_context_ask (context, question, error))
+  if (record != NULL)
+    calls = cluster_volume_list_replacement_calls (SOURCE (context), (gpointer) resource, record, old, (gpointer) node,
+                                                   NULL, error);
+  if (calls == NULL || !run_checks (context, calls, error) || !cli_context_ask (context, question, error))
     return CLI_EXIT_GENERAL;
-  output = control (context, resource, NULL, "replace",
-                    g_variant_new_parsed ("{'node': <%s>, 'new-node': <%s>}", old, new), error);
-  if (output == NULL || !set_owner (context, resource, node, TRUE, error)
-      || (moves && !set_owner (context, resource, cli_model_lookup (context->model, node->kind, old), FALSE, error)))
-    return CLI_EXIT_GENERAL;
-  return report (context, cli_adopt_get_text (output, "message"));
+  return run_changes (context, calls, error);
 }
 
 CliExit

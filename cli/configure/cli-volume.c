@@ -191,3 +191,17 @@ cli_volume_find (CliContext *context, const char *name, GError **error)
                _ ("There is no volume “%s”. To list the volumes, run: cluster volume list"), name);
   return NULL;
 }
+
+/* Returns an empty string if the volume has no record yet, and NULL on error. */
+char *
+cli_volume_dup_record (CliContext *context, const CliObject *resource, GError **error)
+{
+  g_autoptr (GHashTable) records = read_records (context, error);
+  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties");
+  const char *record;
+
+  if (records == NULL)
+    return NULL;
+  record = g_hash_table_lookup (records, cli_adopt_get_text (properties, "VolumeName"));
+  return g_strdup (record != NULL ? record : "");
+}

@@ -8,6 +8,7 @@ G_BEGIN_DECLS
 GPtrArray *cli_volume_list (CliContext *context, GError **error);
 GVariant *cli_volume_lookup (GPtrArray *volumes, const char *key, const char *name);
 GVariant *cli_volume_find (CliContext *context, const char *name, GError **error);
+char *cli_volume_dup_record (CliContext *context, const CliObject *resource, GError **error);
 
 /* cli-volume-list.c */
 CliExit cli_volume_run_list (CliCommand *command, GError **error);

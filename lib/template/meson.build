@@ -16,6 +16,7 @@ cluster_template_dep = declare_dependency(
     'cluster-template-required.c',
     'cluster-template.c',
     'cluster-text-value.c',
+    'cluster-volume-change.c',
     include_directories: root_inc,
     dependencies: [gio_dep, cluster_error_dep, cluster_protocol_dep, cluster_text_dep],
     c_args: '-DCLUSTER_TEMPLATE_DIR="@0@"'.format(datadir / 'cluster-server' / 'templates'),
