@@ -138,21 +138,18 @@ find_malformed (GVariant *input)
   return NULL;
 }
 
-/* @error: (nullable): what is wrong with @input */
+/* @error: (nullable): what is wrong with @input. @lacking: (nullable): as in AddressPlace */
 static GVariant *
 build_problems (GVariant     *input,
+                const char   *lacking,
                 const GError *error)
 {
   g_auto(GVariantBuilder) problems = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   if (error != NULL)
     {
-      const char *property = "Address", *malformed = find_malformed (input);
+      const char *property = lacking != NULL ? lacking : "Address", *malformed = find_malformed (input);
 
-      if (strstr (error->message, "PrefixLength") != NULL && strstr (error->message, "Address") == NULL)
-        property = "PrefixLength";
-      if (strstr (error->message, "Interface") != NULL && strstr (error->message, "PrefixLength") == NULL)
-        property = "Interface";
       g_variant_builder_open (&problems, G_VARIANT_TYPE_VARDICT);
       g_variant_builder_add (&problems, "{sv}", "property", g_variant_new_string (malformed != NULL ? malformed : property));
       g_variant_builder_add (&problems, "{sv}", "message", g_variant_new_string (error->message));
@@ -180,7 +177,7 @@ address_choices_validate (GVariant  *input,
   AddressOptions *options = address_options_parse (input, &problem);
 
   g_clear_pointer (&options, address_options_free);
-  *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (input, problem)));
+  *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (input, NULL, problem)));
   return CLUSTER_RESOURCE_DONE;
 }
 
@@ -188,6 +185,7 @@ address_choices_validate (GVariant  *input,
 static gboolean
 is_free (const AddressOptions *options,
          char                **message,
+         const char          **lacking,
          GError              **error)
 {
   AddressPlace place;
@@ -195,7 +193,10 @@ is_free (const AddressOptions *options,
   const char *owner = NULL;
 
   if (!address_place_find (options, &place, error))
-    return FALSE;
+    {
+      *lacking = place.lacking;
+      return FALSE;
+    }
   if (place.is_found)
     {
       *message = g_strdup_printf (place.found.is_ours ? _("%s is already configured on this node by the cluster") : _("%s is one of this node's own addresses"),
@@ -237,11 +238,12 @@ address_choices_check (GVariant  *input,
   g_autoptr(GError) problem = NULL;
   g_autoptr(AddressOptions) options = address_options_parse (input, &problem);
   g_autofree char *message = NULL;
-  gboolean free = options != NULL && is_free (options, &message, &problem);
+  const char *lacking = NULL;
+  gboolean free = options != NULL && is_free (options, &message, &lacking, &problem);
 
   if (message == NULL)
-    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (input, problem)));
+    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", build_problems (input, lacking, problem)));
   else
-    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>, 'free': <%b>, 'message': <%s>}", build_problems (input, problem), free, message));
+    *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>, 'free': <%b>, 'message': <%s>}", build_problems (input, lacking, problem), free, message));
   return CLUSTER_RESOURCE_DONE;
 }

@@ -148,13 +148,16 @@ address_place_find (const AddressOptions  *options,
   const AddressLink *link;
   const AddressEntry *subnet;
 
+  memset (place, 0, sizeof *place);
   if (entries == NULL)
     return FALSE;
   link = choose_link (options, links, find_subnet (options, entries, 0), error);
   if (link == NULL)
-    return FALSE;
+    {
+      place->lacking = *options->interface != '\0' || is_link_local (options) ? "Interface" : "PrefixLength";
+      return FALSE;
+    }
 
-  memset (place, 0, sizeof *place);
   place->link = *link;
   find_present (options, entries, place);
   subnet = find_subnet (options, entries, link->index);
@@ -162,6 +165,7 @@ address_place_find (const AddressOptions  *options,
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("interface '%s' has no address in the subnet of %s; set PrefixLength"), link->name,
                    options->text);
+      place->lacking = "PrefixLength";
       return FALSE;
     }
   place->entry.index = link->index;

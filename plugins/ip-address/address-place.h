@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @entry: the address as it is to be there
  * @found: how it is on this node already: on any interface
  * @is_found: whether @found says anything
+ * @lacking: (nullable): after a failure, the property that must be set or corrected, unless that is Address
  */
 typedef struct
 {
@@ -19,6 +20,7 @@ typedef struct
   AddressEntry entry;
   AddressEntry found;
   gboolean is_found;
+  const char *lacking;
 } AddressPlace;
 
 gboolean address_place_find  (const AddressOptions *options,

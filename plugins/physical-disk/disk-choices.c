@@ -247,9 +247,11 @@ answer_problems (GVariant  *input,
   g_auto(GVariantBuilder) problems = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   g_autoptr(GError) error = NULL;
   g_autoptr(DiskOptions) options = disk_options_parse (input, &error);
+  const char *path = "";
 
+  g_variant_lookup (input, "Path", "&s", &path);
   if (options == NULL)
-    add_problem (&problems, strstr (error->message, "Reservation") != NULL ? "Reservation" : "Path", "%s", error->message);
+    add_problem (&problems, g_path_is_absolute (path) ? "Reservation" : "Path", "%s", error->message);
   else if (is_local)
     check_here (&problems, options);
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", g_variant_builder_end (&problems)));

@@ -139,6 +139,7 @@ cs_configuration_entry_write (const char *path, GVariant *entry, GError **error)
 {
   g_auto (Place) place = { -1 };
   g_autoptr (GError) problem = NULL;
+  g_autoptr (GString) shown = NULL;
 
   if (!place_open (&place, path, TRUE, error))
     return FALSE;
@@ -146,7 +147,10 @@ cs_configuration_entry_write (const char *path, GVariant *entry, GError **error)
     return write_directory (&place, path, entry, error);
   if (cs_checkpoint_write_leaf (place.path, entry, &problem))
     return TRUE;
-  return cs_checkpoint_fail (error, path, strstr (problem->message, ": ") + 2);
+  shown = g_string_new (problem->message);
+  g_string_replace (shown, place.path, path, 1);
+  g_set_error_literal (error, problem->domain, problem->code, shown->str);
+  return FALSE;
 }
 
 gboolean
