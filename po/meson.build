@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-i18n.gettext('cluster-server', preset: 'glib')
+catalogs = i18n.gettext('cluster-server', preset: 'glib')[0]

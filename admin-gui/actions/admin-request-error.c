@@ -2,17 +2,13 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 
-#include "admin-cause.h"
 #include "admin-context.h"
 #include "admin-page.h"
 #include "admin-request-error.h"
+#include "cluster-plain-advice.h"
 
 /* Shows why a request failed. Where the service names the command that reads a log, a button takes its place. */
-
-#define LOG_COMMAND "cluster resource log "
-#define NODE_OPTION "--node="
 
 /* Returns: (nullable): the context of the window that the dialog of @widget belongs to */
 static AdminContext *
@@ -40,18 +36,21 @@ show_log_cb (GtkWidget *button, ClusterObject *resource)
 static GtkWidget *
 new_log_button (ClusterClient *client, const char *message)
 {
-  const char *command = strstr (message, LOG_COMMAND);
-  ClusterObject *resource, *node = NULL;
-  g_auto (GStrv) words = NULL;
+  g_autoptr (GPtrArray) advised = cluster_plain_advice_list (message);
+  ClusterObject *resource = NULL, *node = NULL;
   GtkWidget *button;
 
-  if (client == NULL || command == NULL || !g_shell_parse_argv (command + strlen (LOG_COMMAND), NULL, &words, NULL))
-    return NULL;
-  resource = cluster_client_find (client, CLUSTER_TYPE_RESOURCE_OBJECT, words[0]);
+  for (guint i = 0; client != NULL && resource == NULL && i < advised->len; i++)
+    {
+      const ClusterAdvice *advice = advised->pdata[i];
+
+      if (g_strcmp0 (advice->remedy.action, "log") != 0)
+        continue;
+      resource = cluster_client_find (client, CLUSTER_TYPE_RESOURCE_OBJECT, advice->name);
+      node = advice->remedy.node != NULL ? cluster_client_find (client, CLUSTER_TYPE_NODE, advice->remedy.node) : NULL;
+    }
   if (resource == NULL)
     return NULL;
-  if (words[1] != NULL && g_str_has_prefix (words[1], NODE_OPTION))
-    node = cluster_client_find (client, CLUSTER_TYPE_NODE, words[1] + strlen (NODE_OPTION));
   button = g_object_new (GTK_TYPE_BUTTON, "label", _ ("Show Log"), "halign", GTK_ALIGN_START, NULL);
   g_object_set_data_full (G_OBJECT (button), "node", g_strdup (node != NULL ? cluster_object_get_path (node) : ""),
                           g_free);
@@ -69,8 +68,7 @@ admin_request_error_show (GtkWidget *label, AdminRequest *request, const GError 
   ClusterClient *client = cluster_object_get_client (admin_request_get_object (request));
   GtkWidget *old = g_object_get_data (G_OBJECT (label), "log-button");
   GtkWidget *button = find_context (label) != NULL ? new_log_button (client, error->message) : NULL;
-  g_autofree char *text =
-    button != NULL ? admin_cause_dup_without_commands (error->message) : g_strdup (error->message);
+  g_autofree char *text = button != NULL ? cluster_plain_advice_remove (error->message) : g_strdup (error->message);
   GtkBox *box = GTK_BOX (gtk_widget_get_parent (label));
 
   gtk_label_set_text (GTK_LABEL (label), has_ended ? _ ("The problem has been resolved in the meantime.") : text);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-request-private.h"
+#include "cluster-undo-summary.h"
 
 /* The inverse of a request, and what the history says about the revisions that it undoes. */
 
@@ -208,10 +209,11 @@ admin_request_dup_done (AdminRequest *self)
 {
   g_autofree char *subject = admin_request_get_subject (self);
   gboolean is_redo = g_str_equal (self->action->name, "redo");
+  const char *change;
+  ClusterSummaryKind kind = cluster_undo_summary_read (subject, &change);
 
   /* The history can also undo an undo or a redo. */
-  if (self->change == NULL || (!g_str_has_prefix (subject, "Undone: ") && !g_str_has_prefix (subject, "Redone: ")))
+  if (self->change == NULL || kind == CLUSTER_SUMMARY_OF_CHANGE)
     return g_strdup_printf (_ (self->action->done), subject);
-  return g_strdup_printf (is_redo != (*subject == 'U') ? _ ("Redone: %s") : _ ("Undone: %s"),
-                          subject + sizeof "Undone:");
+  return g_strdup_printf (is_redo != (kind == CLUSTER_SUMMARY_OF_UNDO) ? _ ("Redone: %s") : _ ("Undone: %s"), change);
 }

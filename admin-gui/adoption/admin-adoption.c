@@ -5,6 +5,7 @@
 
 #include "admin-adoption.h"
 #include "cluster-adoption-text.h"
+#include "cluster-plain-advice.h"
 
 /* The call and the command of an adoption, and its plan in the words of the wizard. */
 
@@ -25,24 +26,18 @@ static const char *const controls[][2] = {
 static char *
 reword (const char *message)
 {
+  g_autoptr (GPtrArray) advised = cluster_plain_advice_list (message);
   GString *text = g_string_new (message);
 
   for (guint i = 0; i < G_N_ELEMENTS (controls); i++)
     {
-      g_autofree char *escaped = g_strconcat (controls[i][0], "(=([\\w/:-]+))?", NULL);
-      g_autoptr (GRegex) pattern = g_regex_new (escaped, 0, 0, NULL);
-      g_autoptr (GMatchInfo) match = NULL;
-      g_autofree char *value = NULL, *label = NULL;
-      int start, end;
+      g_autofree char *renamed = cluster_plain_advice_rename_option (text->str, controls[i][0], _ (controls[i][1]));
 
-      if (!g_regex_match (pattern, text->str, 0, &match) || !g_match_info_fetch_pos (match, 0, &start, &end))
-        continue;
-      value = g_match_info_fetch (match, 2);
-      label = g_strdup_printf (value != NULL && *value != '\0' ? "“%s: %s”" : "“%s”", _ (controls[i][1]), value);
-      g_string_insert (g_string_erase (text, start, end - start), start, label);
+      g_string_assign (text, renamed);
     }
-  if (strstr (message, "cluster volume pool") != NULL)
-    g_string_append_printf (text, "\n    %s", _ ("Or go back to Settings, and name it under “Pools”."));
+  for (guint i = 0; i < advised->len; i++)
+    if (g_strcmp0 (((ClusterAdvice *) advised->pdata[i])->remedy.action, "set-pool") == 0)
+      g_string_append_printf (text, "\n    %s", _ ("Or go back to Settings, and name it under “Pools”."));
   return g_string_free (text, FALSE);
 }
 

@@ -9,7 +9,7 @@
 #include "admin-sequence.h"
 #include "admin-state.h"
 #include "admin-value.h"
-#include "cluster-plain-reason.h"
+#include "cluster-plain-advice.h"
 
 /* Why an object is in its state: the cause first, then the cluster's reaction. */
 
@@ -53,44 +53,11 @@ admin_cause_dup_reason (ClusterObject *object)
   gboolean is_external = FALSE;
 
   if (parts == NULL)
-    return reason != NULL ? cluster_plain_reason_dup_cause (reason) : NULL;
+    return reason != NULL ? cluster_plain_advice_remove (reason) : NULL;
   g_variant_lookup (parts, "external", "b", &is_external);
   if (is_external || !g_variant_lookup (parts, "cause", "s", &cause))
     return g_steal_pointer (&reason);
   return capitalize (admin_value_flatten (cause));
-}
-
-/* Whether a clause of @text begins with a command in quotation marks, which differ between languages. */
-static gboolean
-has_quoted_command (const char *text)
-{
-  return g_regex_match_simple ("(^|; )\\p{P}cluster drill ", text, 0, 0);
-}
-
-/* Returns @text without the sentences and clauses that advise a `cluster` command. The Administrator has an action for
- * each such command. */
-char *
-admin_cause_dup_without_commands (const char *text)
-{
-  GString *kept;
-
-  if (!cluster_plain_reason_has_command (text) && !has_quoted_command (text))
-    return g_strdup (text);
-  kept = g_string_new (NULL);
-  for (const char *start = text, *end = text; *end != '\0'; start = end)
-    {
-      g_autofree char *part = NULL;
-
-      do
-        end++;
-      while (*end != '\0' && !(end - start >= 2 && end[-1] == ' ' && strchr (".;", end[-2]) != NULL));
-      part = g_strndup (start, end - start);
-      if (!cluster_plain_reason_has_command (part) && !has_quoted_command (part))
-        g_string_append (kept, part);
-    }
-  while (kept->len > 0 && strchr ("; ", kept->str[kept->len - 1]) != NULL)
-    g_string_truncate (kept, kept->len - 1);
-  return g_string_free (kept, FALSE);
 }
 
 /* Whether @resource was terminated and is not known to be gone. */
@@ -101,8 +68,9 @@ admin_cause_cannot_stop (ClusterObject *resource)
   g_autofree char *reason = dup_sentence (resource, "Reason");
   gboolean cannot_stop = FALSE;
 
+  /* A past state has no parts. An ordinary stop has no reason. */
   if (parts == NULL)
-    return cluster_plain_reason_cannot_stop (admin_value_is (resource, "State", "offline-pending"), reason);
+    return admin_value_is (resource, "State", "offline-pending") && reason != NULL;
   g_variant_lookup (parts, "cannot-stop", "b", &cannot_stop);
   return cannot_stop;
 }

@@ -7,7 +7,6 @@ G_BEGIN_DECLS
 
 char *admin_cause_dup (ClusterObject *object);
 char *admin_cause_dup_reason (ClusterObject *object);
-char *admin_cause_dup_without_commands (const char *text);
 gboolean admin_cause_cannot_stop (ClusterObject *resource);
 ClusterObject *admin_cause_find_resource (ClusterGroup *group, const char *state);
 

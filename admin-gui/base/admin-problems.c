@@ -7,6 +7,7 @@
 #include "admin-cause.h"
 #include "admin-maintenance.h"
 #include "admin-problems.h"
+#include "cluster-plain-advice.h"
 
 /* The cluster's list of problems, as remarks. The service decides what a problem is. */
 
@@ -63,7 +64,7 @@ describe (ClusterProblem *problem, ClusterObject *object, const char *cause)
   g_autofree char *title = dup_summary (problem, object);
   g_autofree char *details = cut_cause (dup_details (problem, object), cause);
   gboolean has_buttons = g_variant_n_children (cluster_problem_get_remedies (problem)) > 0;
-  g_autofree char *text = has_buttons ? admin_cause_dup_without_commands (details) : g_strdup (details);
+  g_autofree char *text = has_buttons ? cluster_plain_advice_remove (details) : g_strdup (details);
   const char *severity = cluster_problem_get_acknowledged (problem) ? "notice" : cluster_problem_get_severity (problem);
   AdminRemark *remark = admin_remark_new (object, admin_state_find (severity), title, text);
 

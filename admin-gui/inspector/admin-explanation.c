@@ -4,10 +4,10 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-cause.h"
 #include "admin-explanation.h"
 #include "admin-moment.h"
 #include "admin-value.h"
+#include "cluster-plain-advice.h"
 
 /**
  * AdminExplanation:
@@ -81,16 +81,6 @@ show_sentences (AdminExplanation *self,
   gtk_label_set_markup (GTK_LABEL (self->text), markup->str);
 }
 
-/* Returns: (transfer full): @sentence without its advice for the command line; empty if nothing else is left */
-static char *
-dup_without_commands (const char *sentence)
-{
-  g_autofree char *kept = admin_cause_dup_without_commands (sentence);
-  gboolean is_cut = *kept != '\0' && !g_str_has_suffix (kept, ".") && !g_str_equal (kept, sentence);
-
-  return g_strconcat (kept, is_cut ? "." : "", NULL);
-}
-
 static char *
 join_summary (const char *const *sentences)
 {
@@ -98,7 +88,7 @@ join_summary (const char *const *sentences)
 
   for (guint i = 0; sentences[i] != NULL; i++)
     {
-      g_autofree char *sentence = dup_without_commands (sentences[i]);
+      g_autofree char *sentence = cluster_plain_advice_remove_from_sentence (sentences[i]);
 
       g_string_append_printf (text, "%s%s", text->len > 0 && *sentence != '\0' ? " " : "", sentence);
     }
@@ -128,7 +118,7 @@ show_advice (AdminExplanation *self)
   add_text (self->advice, _("Suggested Actions"), "heading");
   for (guint i = 0; advice != NULL && advice[i] != NULL; i++)
     {
-      g_autofree char *text = admin_cause_dup_without_commands (advice[i]);
+      g_autofree char *text = cluster_plain_advice_remove (advice[i]);
 
       if (*text != '\0')
         add_text (self->advice, text, NULL);
@@ -146,7 +136,7 @@ show_details (AdminExplanation *self)
   empty (box);
   for (guint i = 0; details != NULL && details[i] != NULL; i++)
     {
-      g_autofree char *text = dup_without_commands (details[i]);
+      g_autofree char *text = cluster_plain_advice_remove_from_sentence (details[i]);
 
       if (*text != '\0')
         gtk_widget_set_margin_top (add_text (box, text, NULL), 9);

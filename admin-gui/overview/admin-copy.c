@@ -4,11 +4,11 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-action-state.h"
-#include "admin-cause.h"
 #include "admin-clone.h"
 #include "admin-copy.h"
 #include "admin-health.h"
 #include "cluster-duration.h"
+#include "cluster-plain-advice.h"
 #include "cluster-problem-list.h"
 
 /* Reads the copies of a replicated database from InstanceStates and Health. A missing figure is left out. */
@@ -114,7 +114,7 @@ new_copy (ClusterObject *group, const AdminInstance *instance, ClusterObject *da
   if (!self->is_reachable)
     add_part (self->text, "\n", g_strdup (_ ("The node is unreachable.")));
   else if (*link == '\0')
-    add_part (self->text, "\n", admin_cause_dup_without_commands (instance->reason));
+    add_part (self->text, "\n", cluster_plain_advice_remove (instance->reason));
   else if (*error != '\0' && !g_str_equal (link, "waiting"))
     add_part (self->text, "\n", g_strdup_printf (_ ("Cannot reach the primary: %s"), error));
   if (*position != '\0')

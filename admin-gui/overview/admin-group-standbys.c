@@ -4,12 +4,12 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-application-groups.h"
-#include "admin-cause.h"
 #include "admin-group-summary.h"
 #include "admin-health.h"
 #include "admin-moment.h"
 #include "admin-service.h"
 #include "admin-value.h"
+#include "cluster-plain-advice.h"
 
 /* Whether each other node could take over an application. A node that is not ready is lost redundancy, and so yellow.
  */
@@ -117,7 +117,7 @@ dup_obstacle (ClusterObject *group, ClusterObject *node, const char *refusal)
     return fault;
   if (instance != NULL && !g_str_equal (instance->state, "online") && !admin_value_is (group, "State", "offline"))
     return g_strdup_printf (_ ("State of its instance: %s"), admin_state_get_word (admin_state_find (instance->state)));
-  return refusal != NULL && *refusal != '\0' ? admin_cause_dup_without_commands (refusal) : NULL;
+  return refusal != NULL && *refusal != '\0' ? cluster_plain_advice_remove (refusal) : NULL;
 }
 
 static char *

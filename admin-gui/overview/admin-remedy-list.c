@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "admin-remedy-command.h"
 #include "admin-remedy-list.h"
 #include "cluster-problem-list.h"
+#include "cluster-remedy.h"
 
 /* Chooses the remedies that a problem offers, and the one to recommend. */
 
@@ -47,8 +47,34 @@ recommend (GPtrArray *remedies, const char *key, const char *value)
 static GVariant *
 new_log_remedy (ClusterObject *resource, const char *node)
 {
-  return g_variant_ref_sink (g_variant_new_parsed ("{'action': <'log'>, 'object': <%o>, 'node': <%s>}",
-                                                   cluster_object_get_path (resource), node));
+  return g_variant_ref_sink (
+    cluster_remedy_to_variant (&(ClusterRemedy){ "log", cluster_object_get_path (resource), node }));
+}
+
+/* The remedy `use-copy` becomes a control for the node that it names, or for each node that has a copy. */
+static void
+offer_copies (GPtrArray *remedies, ClusterClient *client, GVariant *remedy)
+{
+  ClusterRemedy use = { "control", cluster_problem_field (remedy, "object"), cluster_problem_field (remedy, "node"),
+                        .command = cluster_problem_field (remedy, "command"), .control = "use" };
+  ClusterObject *volume = cluster_client_get_object (client, use.object);
+  g_autoptr (GVariant) reports = volume != NULL ? cluster_object_get_value (volume, "Health") : NULL;
+
+  if (*use.node != '\0')
+    {
+      g_ptr_array_add (remedies, g_variant_ref_sink (cluster_remedy_to_variant (&use)));
+      return;
+    }
+  for (gsize i = 0; reports != NULL && i < g_variant_n_children (reports); i++)
+    {
+      g_autoptr (GVariant) report = g_variant_get_child_value (reports, i);
+      ClusterObject *holder = cluster_client_get_object (client, cluster_problem_field (report, "node"));
+
+      if (holder == NULL)
+        continue;
+      use.node = cluster_object_get_name (holder);
+      g_ptr_array_add (remedies, g_variant_ref_sink (cluster_remedy_to_variant (&use)));
+    }
 }
 
 /*
@@ -73,16 +99,18 @@ admin_remedy_list (ClusterProblem *problem, ClusterObject *object, ClusterObject
       /* Which copy to promote depends on their positions, so the card has a button on each. */
       if (g_str_equal (kind, "no-primary") && has_field (remedy, "control", "force-promote"))
         continue;
-      g_ptr_array_add (remedies, is_log ? new_log_remedy (logger, log_node) : g_steal_pointer (&remedy));
+      if (has_field (remedy, "action", "use-copy"))
+        offer_copies (remedies, cluster_object_get_client (object), remedy);
+      else if (!is_log || lacks_log)
+        g_ptr_array_add (remedies, is_log ? new_log_remedy (logger, log_node) : g_steal_pointer (&remedy));
       lacks_log = lacks_log && !is_log;
     }
   only_explains = remedies->len == 0 || has_field (remedies->pdata[0], "action", "explain");
   if (lacks_log)
     g_ptr_array_add (remedies, new_log_remedy (logger, log_node));
-  admin_remedy_command_add_all (remedies, cluster_object_get_client (object), cluster_problem_get_details (problem));
   if (only_explains && logger != NULL)
     recommend (remedies, "action", "log");
-  /* Of the advice in a message, only these two never lose data. */
+  /* Of a module's remedies, only these two never lose data. */
   if (only_explains || has_field (remedies->pdata[0], "action", "probe"))
     {
       recommend (remedies, "action", "grow-volume");

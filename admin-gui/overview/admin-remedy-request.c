@@ -6,7 +6,6 @@
 #include "admin-remedy-request.h"
 #include "admin-value.h"
 #include "admin-versions.h"
-#include "cluster-plain-reason.h"
 #include "cluster-problem-list.h"
 
 /* The requests that carry out remedies. */
@@ -120,13 +119,10 @@ find_action (ClusterClient *client, GVariant *remedy)
 static gboolean
 is_for_all_nodes (GVariant *remedy)
 {
-  gboolean is_for_all;
+  gboolean is_for_all = FALSE;
 
-  if (!g_str_equal (cluster_problem_field (remedy, "action"), "clear-failures"))
-    return FALSE;
-  return g_variant_lookup (remedy, "all-nodes", "b", &is_for_all)
-           ? is_for_all
-           : cluster_plain_reason_is_for_all_nodes (cluster_problem_field (remedy, "command"));
+  g_variant_lookup (remedy, "all-nodes", "b", &is_for_all);
+  return is_for_all;
 }
 
 static AdminRequest *

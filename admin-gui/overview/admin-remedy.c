@@ -12,7 +12,6 @@
 #include "admin-properties-action.h"
 #include "admin-properties-window.h"
 #include "admin-property-tabs.h"
-#include "admin-remedy-command.h"
 #include "admin-remedy-request.h"
 #include "admin-remedy.h"
 #include "admin-request-draft.h"
@@ -134,7 +133,7 @@ show_properties_cb (GtkWidget *button, ClusterObject *target)
     admin_page_show_object (button, target);
 }
 
-/* Opens the properties with the values that the remedy's command sets, ready to be applied. */
+/* Opens the properties with the values that the remedy sets, ready to be applied. */
 static void
 propose_settings_cb (GtkWidget *button, ClusterObject *target)
 {
@@ -255,12 +254,12 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
   const char *description = cluster_problem_field (remedy, "description");
   ClusterObject *target = cluster_client_get_object (client, cluster_problem_field (remedy, "object"));
   g_autoptr (AdminRequest) request = admin_remedy_request_new (client, remedy);
-  g_auto (GStrv) settings = admin_remedy_command_dup_settings (command);
+  g_auto (GStrv) settings = NULL;
   GtkWidget *button;
 
   if (request != NULL)
     return new_request_button (request, node);
-  if (target != NULL && settings != NULL)
+  if (target != NULL && g_variant_lookup (remedy, "settings", "^as", &settings) && settings[0] != NULL)
     return new_settings_button (target, g_steal_pointer (&settings), *description != '\0' ? description : command);
   for (guint i = 0; target != NULL && i < G_N_ELEMENTS (views); i++)
     if (g_str_equal (views[i].action, name))

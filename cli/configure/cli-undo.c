@@ -8,6 +8,7 @@
 #include "cli-plan.h"
 #include "cli-time.h"
 #include "cli-undo.h"
+#include "cluster-undo-summary.h"
 
 /* The confirmation of an undo. The service's plan says which one it needs. */
 
@@ -40,10 +41,11 @@ ask_name (CliContext *context, const char *question, GError **error)
 static char *
 make_question (CliContext *context, const char *summary)
 {
-  g_autofree char *name = cli_terminal_clean (&context->err, strchr (summary, ' ') + 1);
+  const char *change;
+  gboolean is_redo = cluster_undo_summary_read (summary, &change) == CLUSTER_SUMMARY_OF_REDO;
+  g_autofree char *name = cli_terminal_clean (&context->err, change);
 
-  return g_strdup_printf (
-    g_str_has_prefix (summary, "Redone:") ? _ ("Redo this change: %s?") : _ ("Undo this change: %s?"), name);
+  return g_strdup_printf (is_redo ? _ ("Redo this change: %s?") : _ ("Undo this change: %s?"), name);
 }
 
 /* Commands such as `offline` leave no revision, so the user may mean one of them. */
@@ -119,8 +121,7 @@ cli_undo_confirm (CliCommand *command, CliCall *call, GError **error)
     return is_repeatable;
   g_variant_lookup (plan, "confirmation", "&s", &need);
   g_variant_lookup (plan, "summary", "&s", &summary);
-  if ((g_str_equal (need, "none") && (command->words[0] != NULL || !cli_context_may_ask (context)))
-      || strchr (summary, ' ') == NULL)
+  if ((g_str_equal (need, "none") && (command->words[0] != NULL || !cli_context_may_ask (context))) || *summary == '\0')
     return TRUE;
   /* Scripts for 0.3 pass --yes at most. The service itself insists on the name to turn fencing off. */
   needs_name = g_str_equal (need, "name") && !context->options->yes;

@@ -99,8 +99,8 @@ run_checks (CliContext *context, GPtrArray *calls, GError **error)
       if (call->phase == CLUSTER_VOLUME_ASK)
         output = control_type (context, call->object, call->verb, call->arguments, NULL);
       else
-        output = ask_node (context, call->object, call->verb,
-                           cluster_volume_complete_input (call->arguments, previous), error);
+        output = ask_node (context, call->object, call->verb, cluster_volume_complete_input (call->arguments, previous),
+                           error);
       if (output == NULL && call->phase == CLUSTER_VOLUME_CHECK)
         return FALSE;
       g_ptr_array_remove_index (calls, 0);

@@ -7,6 +7,7 @@
 #include <systemd/sd-journal.h>
 
 #include "cluster-process-quote.h"
+#include "cluster-remedy.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 
@@ -54,14 +55,14 @@ replace (GVariant **field, GVariant *value)
   return TRUE;
 }
 
-/* Returns @list with @entry in the place of @key. Both may be NULL. */
+/* Returns @list with @entry in the place of @key, which is the first member of its entries. Both may be NULL. */
 static GVariant *
-with_degradation (GVariant *list, const char *key, GVariant *entry)
+with_entry (const GVariantType *type, GVariant *list, const char *key, GVariant *entry)
 {
   gsize count = list != NULL ? g_variant_n_children (list) : 0;
   GVariantBuilder builder;
 
-  g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(sss)"));
+  g_variant_builder_init (&builder, type);
   for (gsize i = 0; i < count; i++)
     {
       g_autoptr (GVariant) old = g_variant_get_child_value (list, i);
@@ -84,6 +85,85 @@ new_text (ClusterResource *resource, const char *text)
   return g_variant_new_take_string (cluster_resource_quote (resource, text, TEXT_BYTES_MAX));
 }
 
+static gboolean
+has_secret (ClusterResource *resource, GVariant *value)
+{
+  g_autofree char *scrubbed = NULL;
+
+  for (gsize i = 0; g_variant_is_container (value) && i < g_variant_n_children (value); i++)
+    {
+      g_autoptr (GVariant) child = g_variant_get_child_value (value, i);
+
+      if (has_secret (resource, child))
+        return TRUE;
+    }
+  if (!g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
+    return FALSE;
+  scrubbed = cluster_resource_scrub (resource, g_variant_get_string (value, NULL));
+  return !g_str_equal (scrubbed, g_variant_get_string (value, NULL));
+}
+
+/* Returns: (transfer full) (nullable): the known fields of @remedy, or NULL if it is invalid or has a secret */
+static GVariant *
+check_remedy (ClusterResource *resource, GVariant *remedy)
+{
+  g_autoptr (GVariant) whole = NULL;
+  g_auto (GVariantDict) known = G_VARIANT_DICT_INIT (NULL);
+
+  if (g_variant_is_of_type (remedy, G_VARIANT_TYPE_VARDICT) && g_variant_get_size (remedy) <= TEXT_BYTES_MAX)
+    whole = cluster_remedy_complete (remedy, "/", "", "");
+  if (whole == NULL || has_secret (resource, remedy))
+    return NULL;
+  /* D-Bus cannot carry every value. */
+  for (const char *const *key = (const char *const[]){ "action", "node", "settings", NULL }; *key != NULL; key++)
+    {
+      g_autoptr (GVariant) value = g_variant_lookup_value (whole, *key, NULL);
+
+      if (value != NULL)
+        g_variant_dict_insert_value (&known, *key, value);
+    }
+  return g_variant_ref_sink (g_variant_dict_end (&known));
+}
+
+static gboolean
+has_degradation (ClusterResource *resource, const char *key)
+{
+  for (gsize i = 0; resource->degradations != NULL && i < g_variant_n_children (resource->degradations); i++)
+    {
+      const char *known;
+
+      g_variant_get_child (resource->degradations, i, "(&s&s&s)", &known, NULL, NULL);
+      if (g_str_equal (known, key))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+set_degraded (ClusterResource *resource, const char *key, const char *message, const char *control, GVariant *remedy)
+{
+  g_autoptr (GVariant) entry = NULL, advice = NULL;
+  gboolean is_changed;
+
+  if (!is_name (key) || (control != NULL && !is_name (control)))
+    {
+      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("ignoring a degradation with an invalid key or command"));
+      return;
+    }
+  if (message != NULL)
+    entry =
+      g_variant_ref_sink (g_variant_new ("(s@ss)", key, new_text (resource, message), control != NULL ? control : ""));
+  g_mutex_lock (&resource->lock);
+  is_changed =
+    replace (&resource->degradations, with_entry (G_VARIANT_TYPE ("a(sss)"), resource->degradations, key, entry));
+  if (remedy != NULL && has_degradation (resource, key))
+    advice = g_variant_ref_sink (g_variant_new ("{s@a{sv}}", key, remedy));
+  is_changed |= replace (&resource->remedies, with_entry (CLUSTER_REMEDIES_TYPE, resource->remedies, key, advice));
+  g_mutex_unlock (&resource->lock);
+  if (is_changed)
+    tell_host (resource);
+}
+
 /**
  * cluster_resource_set_degraded:
  * @resource: a resource that is starting or online
@@ -100,22 +180,36 @@ new_text (ClusterResource *resource, const char *text)
 void
 cluster_resource_set_degraded (ClusterResource *resource, const char *key, const char *message, const char *control)
 {
-  g_autoptr (GVariant) entry = NULL;
-  gboolean is_changed;
+  set_degraded (resource, key, message, control, NULL);
+}
 
-  if (!is_name (key) || (control != NULL && !is_name (control)))
-    {
-      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("ignoring a degradation with an invalid key or command"));
-      return;
-    }
-  if (message != NULL)
-    entry =
-      g_variant_ref_sink (g_variant_new ("(s@ss)", key, new_text (resource, message), control != NULL ? control : ""));
-  g_mutex_lock (&resource->lock);
-  is_changed = replace (&resource->degradations, with_degradation (resource->degradations, key, entry));
-  g_mutex_unlock (&resource->lock);
-  if (is_changed)
-    tell_host (resource);
+/**
+ * cluster_resource_set_degraded_with_remedy:
+ * @resource: a resource that is starting or online
+ * @key: as for cluster_resource_set_degraded()
+ * @message: (nullable): likewise
+ * @remedy: (nullable): an `a{sv}` of at most 1 KiB, consumed if it is floating. Its `action` (s) is `properties`, which
+ *   needs `settings` (as: words NAME=VALUE). A replicated volume can also use `grow-volume`, and `replace-copy` and
+ *   `use-copy`, which may have a `node` (s).
+ *
+ * Like cluster_resource_set_degraded(), with a remedy from which clients make a command or a button. A remedy that is
+ * invalid or contains a secret is left out. Other nodes get it from protocol level 7 on.
+ *
+ * Since: 0.6
+ */
+void
+cluster_resource_set_degraded_with_remedy (ClusterResource *resource,
+                                           const char *key,
+                                           const char *message,
+                                           GVariant *remedy)
+{
+  g_autoptr (GVariant) owned = remedy != NULL ? g_variant_ref_sink (remedy) : NULL;
+  g_autoptr (GVariant) valid = owned != NULL && message != NULL ? check_remedy (resource, owned) : NULL;
+
+  if (owned != NULL && message != NULL && valid == NULL)
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("ignoring the invalid remedy of the degradation '%s'"),
+                          key);
+  set_degraded (resource, key, message, NULL, valid);
 }
 
 /**
@@ -219,17 +313,21 @@ cluster_resource_add_log_unit (ClusterResource *resource, const char *unit)
                    resource->id, "CLUSTER_LOG_UNIT=%s", unit, NULL);
 }
 
-/* Returns: (transfer full) (nullable): `(a(sss)a{sv})`, the degradations and figures, or NULL if there are none */
+/* Returns: (transfer full) (nullable): `(a(sss)a{sv})`, the degradations, and the figures with their remedies, or NULL
+ * if there are none */
 GVariant *
 cluster_resource_dup_health (ClusterResource *resource)
 {
   G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+  g_auto (GVariantDict) figures = G_VARIANT_DICT_INIT (resource->figures);
 
   if (resource->degradations == NULL && resource->figures == NULL)
     return NULL;
+  if (resource->remedies != NULL)
+    g_variant_dict_insert_value (&figures, CLUSTER_REMEDIES_ENTRY, resource->remedies);
   return g_variant_ref_sink (g_variant_new (
     "(@a(sss)@a{sv})", resource->degradations != NULL ? resource->degradations : g_variant_new ("a(sss)", NULL),
-    resource->figures != NULL ? resource->figures : g_variant_new ("a{sv}", NULL)));
+    g_variant_dict_end (&figures)));
 }
 
 void
@@ -238,6 +336,7 @@ cluster_resource_clear_health (ClusterResource *resource)
   G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
 
   g_clear_pointer (&resource->degradations, g_variant_unref);
+  g_clear_pointer (&resource->remedies, g_variant_unref);
   g_clear_pointer (&resource->figures, g_variant_unref);
   resource->restart_count += resource->restart_count % 2;
 }

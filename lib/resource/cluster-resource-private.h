@@ -67,6 +67,7 @@ struct _ClusterResource
   guint pending_timeout_ms;
   GVariant *clone;            /* (nullable): a{sv}, the key Clone of the latest order */
   GVariant *degradations;     /* (nullable): a(sss), never empty */
+  GVariant *remedies;         /* (nullable): CLUSTER_REMEDIES_TYPE, never empty */
   GVariant *figures;          /* (nullable): a{sv}, never empty */
   guint restart_count;        /* see cluster_resource_get_restart_count() */
   char *remains;              /* (nullable): what Terminate could not end */

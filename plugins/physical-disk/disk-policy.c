@@ -56,7 +56,9 @@ accept_part (ClusterResource *resource,
         device, name);
 
       cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", message);
-      cluster_resource_set_degraded (resource, "unreserved", message, NULL);
+      cluster_resource_set_degraded_with_remedy (
+        resource, "unreserved", message,
+        g_variant_new_parsed ("{'action': <'properties'>, 'settings': <['Reservation=none']>}"));
       return TRUE;
     }
   g_set_error (

@@ -25,6 +25,27 @@ report (VolumeInstance *self, const char *key, const char *remedy, gboolean appl
   cluster_resource_set_degraded (self->resource, key, message, applies ? remedy : NULL);
 }
 
+/* @node is empty if the user has to choose a copy. */
+G_GNUC_PRINTF (6, 7)
+static void
+advise (VolumeInstance *self,
+        const char *key,
+        const char *action,
+        const char *node,
+        gboolean applies,
+        const char *format,
+        ...)
+{
+  g_autofree char *message = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  message = applies ? g_strdup_vprintf (format, arguments) : NULL;
+  va_end (arguments);
+  cluster_resource_set_degraded_with_remedy (self->resource, key, message,
+                                             g_variant_new_parsed ("{'action': <%s>, 'node': <%s>}", action, node));
+}
+
 static gboolean
 has_lasted (gint64 since, gint64 time)
 {
@@ -151,17 +172,18 @@ report_copy (VolumeInstance *self, const VolumeSlot *own, const VolumeSlot *peer
   gboolean is_stranded = view->record.is_ready && !volume_rules_may_promote (view)
                          && !volume_instance_has_node (self, CLUSTER_NODES_PRIMARY, NULL);
 
-  report (self, "disk-failed", NULL, !has_disk,
+  advise (self, "disk-failed", "replace-copy", own->node, !has_disk,
           _ ("This node's copy is unusable: %s. To create a new one, run: cluster volume replace %s %s"),
           self->disk_error != NULL ? self->disk_error : _ ("DRBD has detached the disk after an I/O error"), group,
           own->node);
-  report (
-    self, "diverged", NULL, own->state == VOLUME_COPY_DIVERGED,
+  advise (
+    self, "diverged", "use-copy", "", own->state == VOLUME_COPY_DIVERGED,
     _ (
       "The copies on %s and %s have both changed, so replication has stopped. To keep one and overwrite the other, run: cluster volume use %s NODE"),
     own->node, peer->node, group);
-  report (
-    self, "no-current-copy", NULL, is_stranded && is_apart && !has_diverged && own->state >= VOLUME_COPY_WHOLE,
+  advise (
+    self, "no-current-copy", "use-copy", own->node,
+    is_stranded && is_apart && !has_diverged && own->state >= VOLUME_COPY_WHOLE,
     _ (
       "The volume waits for %s, whose copy may have later writes. If that copy is lost, run: cluster volume use %s %s"),
     peer->node, group, own->node);

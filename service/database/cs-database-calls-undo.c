@@ -5,14 +5,11 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-undo-summary.h"
 #include "cs-database-calls-private.h"
 #include "cs-runtime.h"
 
 /* Cluster.Undo: the name of an undo in the history, and the confirmation that a client asks for. */
-
-/* These are stored and read back, possibly by a node with another language, so they are not translated. */
-#define UNDONE "Undone: "
-#define REDONE "Redone: "
 
 #define MAX_EARLIER 256
 
@@ -20,7 +17,8 @@
 static const char *
 skip_prefix (const char *summary)
 {
-  return g_str_has_prefix (summary, UNDONE) || g_str_has_prefix (summary, REDONE) ? strchr (summary, ' ') + 1 : summary;
+  cluster_undo_summary_read (summary, &summary);
+  return summary;
 }
 
 static char *
@@ -28,13 +26,15 @@ summarize (CsRequest *request, const char *undone)
 {
   g_autoptr (GVariant) earlier = g_variant_lookup_value (request->options, "earlier", G_VARIANT_TYPE ("at"));
   guint n_more = earlier != NULL ? g_variant_n_children (earlier) : 0;
-  GString *text = g_string_new (g_str_has_prefix (undone, UNDONE) ? REDONE : UNDONE);
+  const char *change;
+  gboolean is_redo = cluster_undo_summary_read (undone, &change) == CLUSTER_SUMMARY_OF_UNDO;
+  GString *text = g_string_new (is_redo ? CLUSTER_REDONE : CLUSTER_UNDONE);
   guint64 revision;
 
   g_variant_get_child (request->parameters, 0, "t", &revision);
   if (*undone == '\0')
     g_string_append_printf (text, "revision %" G_GUINT64_FORMAT, revision);
-  g_string_append (text, skip_prefix (undone));
+  g_string_append (text, change);
   if (n_more > 0)
     g_string_append_printf (
       text, g_dngettext (GETTEXT_PACKAGE, ", and %u more change", ", and %u more changes", n_more), n_more);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-remedy.h"
 #include "cs-path.h"
 #include "cs-resource.h"
 #include "cs-traits.h"
@@ -168,25 +169,28 @@ cs_resource_is_started (CsResource *resource)
   return resource->state == CS_RESOURCE_ONLINE || resource->state == CS_RESOURCE_ONLINE_PENDING;
 }
 
+/* Takes @value, which is nullable. */
 static gboolean
 set_health_field (GVariant **field,
-                  GVariant  *health,
-                  gsize      index)
+                  GVariant  *value)
 {
   g_autoptr(GVariant) old = *field;
 
-  *field = health != NULL ? g_variant_get_child_value (health, index) : NULL;
+  *field = value;
   if (*field != NULL && g_variant_n_children (*field) == 0)
     g_clear_pointer (field, g_variant_unref);
   return old != NULL && *field != NULL ? !g_variant_equal (old, *field) : old != *field;
 }
 
-/* Sets the degradations and figures from @health, which is a %CS_HEALTH_TYPE or NULL. Returns whether they have changed. */
+/* Sets the degradations, remedies and figures from @health, which is a %CS_HEALTH_TYPE or NULL. Returns whether they have changed. */
 gboolean
 cs_resource_set_health (CsResource *self,
                         GVariant   *health)
 {
-  gboolean is_changed = set_health_field (&self->degradations, health, 0);
+  GVariant *remedies = NULL;
+  g_autoptr(GVariant) rest = health != NULL ? cluster_remedy_split_health (health, &remedies) : NULL;
+  gboolean is_changed = set_health_field (&self->remedies, remedies);
 
-  return set_health_field (&self->figures, health, 1) || is_changed;
+  is_changed |= set_health_field (&self->degradations, rest != NULL ? g_variant_get_child_value (rest, 0) : NULL);
+  return set_health_field (&self->figures, rest != NULL ? g_variant_get_child_value (rest, 1) : NULL) || is_changed;
 }

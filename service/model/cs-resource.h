@@ -37,6 +37,7 @@ extern const ClusterPropertySpec cs_resource_specs[];
  * @reason: (nullable): the text of @why
  * @cannot_stop: it was terminated on its owner, and is not known to be gone
  * @degradations: (nullable): `a(sss)`, never empty: key, message and control command (or "") of each condition that its module reports
+ * @remedies: (nullable): `a{sa{sv}}`, never empty: by key, the fields that the module gives for the remedy of a condition
  * @figures: (nullable): `a{sv}`, never empty: its module's measurements
  * @check: the last result of its health check
  * @monitor_process: pid of its resource monitor, 0: none
@@ -69,6 +70,7 @@ struct _CsResource
   const char *reason;
   gboolean cannot_stop;
   GVariant *degradations;
+  GVariant *remedies;
   GVariant *figures;
   CsHealthResult check;
   guint monitor_process;

@@ -17,6 +17,19 @@ foreach name : ['event-list', 'founding', 'jump', 'model', 'news', 'picture', 'r
   )
 endforeach
 
+test('administrator-remedies', bash,
+  args: [with_named_locale,
+    executable('test-administrator-remedies', 'test-administrator-remedies.c', link_with: client_fixture,
+      include_directories: [root_inc, include_directories('../client')],
+      dependencies: [admin_model_dep, check_dep],
+    ),
+    meson.project_build_root() / 'po', run_command('grep', '^[a-z]', files('../../po/LINGUAS'), check: true).stdout().split()],
+  suite: 'administrator',
+  env: client_env,
+  depends: [fake_cluster, catalogs],
+  timeout: 300,
+)
+
 test('administrator-actions',
   executable('test-administrator-actions', 'test-administrator-actions.c',
     include_directories: root_inc,

@@ -9,6 +9,7 @@
 #include "admin-problems.h"
 #include "admin-summary.h"
 #include "client-fixture.h"
+#include "cluster-plain-advice.h"
 
 /* What the overview of a cluster says, without a display. */
 
@@ -250,7 +251,7 @@ START_TEST (test_commands_are_cut)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autofree char *text = admin_cause_dup_without_commands (cases[i][0]);
+      g_autofree char *text = cluster_plain_advice_remove (cases[i][0]);
 
       ck_assert_str_eq (text, cases[i][1]);
     }

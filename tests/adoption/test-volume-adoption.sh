@@ -86,6 +86,8 @@ within 60 is_quiet
 says 0 'fails over without fencing' status
 says 0 '"state":"healthy"' volume show wiki --json
 says 0 'has grown' volume grow wiki 2G
+says 2 'has the other copy' volume replace wiki n2 n1 --yes
+says 0 'being replaced' volume replace wiki n2 --yes
 says 5 'uses this volume' volume delete wiki --yes
 says 0 '' move wiki n2
 serves 10.77.1.101 n1

@@ -33,7 +33,8 @@ class Problems(ServiceCase):
     def test_every_remedy_is_a_valid_command(self):
         self.check("fence test absent", 2)
         for table in ("service/engine/problems/cs-problem.c", "lib/protocol/cluster-problem-list.c"):
-            commands = re.findall(r'"cluster ([^"]+)"', (SOURCE / table).read_text())
+            commands = [" ".join(found) for found in
+                        re.findall(r'"cluster ([^"]+)"(?:, "(\w+=\w*)")?', (SOURCE / table).read_text())]
             self.assertGreater(len(commands), 10)
             for command in commands:
                 with self.subTest(command):

@@ -43,6 +43,11 @@ test('client-translate', bash,
   timeout: 120,
 )
 
+test('client-volume-change', executable('test-client-volume-change', 'test-client-volume-change.c',
+    include_directories: root_inc, dependencies: [cluster_template_dep, check_dep]),
+  suite: 'client',
+)
+
 test('client-snapshot', executable('test-client-snapshot', 'test-client-snapshot.c', include_directories: root_inc, dependencies: [cluster_snapshot_dep, check_dep]),
   suite: 'client')
 

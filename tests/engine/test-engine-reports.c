@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-level.h"
 #include "team-links.h"
 
 /* What one node learns about a resource on another: its health, and why it failed there. */
@@ -57,6 +58,27 @@ START_TEST (health_ends_with_a_move_and_with_its_node)
   team_power_off (team, 2);
   team_run (team, 5000);
   ck_assert_ptr_null (team_resource (team, 3, "web-0")->figures);
+}
+END_TEST
+
+START_TEST (a_remedy_is_no_figure_and_reaches_other_nodes_at_level_7)
+{
+  team_begin (3);
+  team_online ("web", 1);
+  for (guint level = CS_LEVEL_6; level <= CS_LEVEL_7; level++)
+    {
+      g_autofree char *health =
+        g_strdup_printf ("([('full', 'at %u', '')], {':remedies': <{'full': {'action': <'grow-volume'>}}>})", level);
+
+      for (guint i = 0; i < team->n_nodes; i++)
+        cs_level_set (team->nodes[i].model, level);
+      report_health (1, "web-0", health);
+      ck_assert_ptr_nonnull (team_resource (team, 1, "web-0")->remedies);
+      ck_assert_ptr_nonnull (team_resource (team, 3, "web-0")->degradations);
+      ck_assert_int_eq (team_resource (team, 3, "web-0")->remedies != NULL, level == CS_LEVEL_7);
+      for (guint number = 1; number <= 3; number++)
+        ck_assert_ptr_null (team_resource (team, number, "web-0")->figures);
+    }
 }
 END_TEST
 
@@ -196,6 +218,7 @@ main (void)
 {
   const TTest *const tests[] = { figures_reach_every_node_without_a_commit,
                                  health_ends_with_a_move_and_with_its_node,
+                                 a_remedy_is_no_figure_and_reaches_other_nodes_at_level_7,
                                  a_failed_move_gives_its_cause,
                                  the_loss_of_one_of_two_nodes_is_recorded,
                                  only_a_preferred_owner_is_called_one,

@@ -356,6 +356,8 @@ mock_control (ClusterResource  *resource,
       cluster_resource_set_degraded (resource, "cache", "the cache is cold", "warm");
       cluster_resource_set_figures (resource, g_variant_new_parsed ("{'sessions': <uint32 7>, 'busy': <true>, 'list': <[1]>, 'ratio': <nan>}"));
     }
+  else if (g_str_equal (verb, "advise"))
+    cluster_resource_set_degraded_with_remedy (resource, "count", "the count is low", input);
   else if (g_str_equal (verb, "warm"))
     cluster_resource_set_degraded (resource, "cache", NULL, NULL);
   else if (!g_str_equal (verb, "check"))

@@ -43,6 +43,29 @@ within $limit_seconds has_metrics 'busy=1 sessions=7' || die "the degradation ha
 cluster resource restart talker >/dev/null
 within $limit_seconds has_metrics '' || die "figures have outlasted a restart: $(cluster metrics)"
 
+step "a remedy with fields"
+# advise FIELDS: the module gives them as its remedy
+advise ()
+{
+  gdbus call --address "$DBUS_SYSTEM_BUS_ADDRESS" --dest org.cluster.Service --method org.cluster.Resource.Control \
+    --object-path "/org/cluster/resource/$(cluster -g Id resource show talker)" advise "$1" '{}' >/dev/null
+}
+remedies_are ()
+{
+  [ "$(cluster problems --json | python3 -c '
+import json, sys
+print([[r["action"], r["command"], *r.get("settings", [])] for p in json.load(sys.stdin)["items"]
+       if p["details"] == "the count is low" for r in p["remedies"][1:]])')" = "$1" ]
+}
+advise "{'action': <'properties'>, 'settings': <['Count=9', 'Note=a; b']>}"
+within $limit_seconds remedies_are "[['properties', \"cluster resource set talker Count=9 'Note=a; b'\", 'Count=9', 'Note=a; b']]" ||
+  die "wrong remedies: $(cluster problems --json)"
+[[ $(cluster problems) == *"Change the settings: cluster resource set talker Count=9"* ]] || die "no command in: $(cluster problems)"
+has_metrics 'count=1' || die "the remedy is a figure: $(cluster metrics)"
+advise "{'action': <'properties'>, 'settings': <['--force=yes']>}"
+within $limit_seconds remedies_are "[]" || die "an invalid remedy is offered: $(cluster problems --json)"
+has_metrics 'count=1' || die "an invalid remedy has hidden its degradation: $(cluster metrics)"
+
 step "a quorum device that is lost"
 cluster resource control talker quorum-lost >/dev/null
 told () { cluster events | grep 'quorum device “talker”: the disk is gone' >/dev/null; }

@@ -151,6 +151,16 @@ cluster_resource_set_degraded (ClusterResource *resource, const char *key, const
 }
 
 void
+cluster_resource_set_degraded_with_remedy (ClusterResource *resource,
+                                           const char *key,
+                                           const char *message,
+                                           GVariant *remedy)
+{
+  g_variant_unref (g_variant_ref_sink (remedy));
+  cluster_resource_set_degraded (resource, key, message, NULL);
+}
+
+void
 cluster_resource_set_figures (ClusterResource *resource, GVariant *figures)
 {
   g_variant_unref (g_variant_ref_sink (figures));

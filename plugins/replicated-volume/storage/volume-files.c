@@ -256,7 +256,8 @@ volume_files_check (const VolumeSite *site, GError **error)
   /* The other copy is just as full, so this is no failure. */
   if (statvfs (root->target, &info) == 0 && (info.f_bavail < FULL_BLOCKS || info.f_favail == 0))
     full = g_strdup_printf (_ ("the volume is full; delete files, or run: cluster volume grow %s SIZE"), group);
-  cluster_resource_set_degraded (site->resource, "disk-full", full, NULL);
+  cluster_resource_set_degraded_with_remedy (site->resource, "disk-full", full,
+                                             g_variant_new_parsed ("{'action': <'grow-volume'>}"));
   return TRUE;
 }
 

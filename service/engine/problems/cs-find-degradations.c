@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-remedy.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-find.h"
@@ -46,6 +47,19 @@ weigh (CsProblemSet *set, CsProblem *problem, CsGroup *group, const char *key, c
   problem->may_affect_clients = g_strv_contains (noticeable, key) || g_str_equal (key, "certificate-expired");
 }
 
+/* It can lose data, so it is never the first remedy. */
+static void
+offer_module_remedy (CsProblem *problem, CsGroup *group, CsResource *resource, const char *key)
+{
+  g_autoptr (GVariant) fields =
+    resource->remedies != NULL ? g_variant_lookup_value (resource->remedies, key, G_VARIANT_TYPE_VARDICT) : NULL;
+  GVariant *remedy =
+    fields != NULL ? cluster_remedy_complete (fields, problem->path, problem->name, cs_group_get_name (group)) : NULL;
+
+  if (remedy != NULL)
+    g_ptr_array_add (problem->remedies, remedy);
+}
+
 /* @resource is plain, or a part of a cloned one. @group is the configured group. */
 static void
 check_copy (CsProblemSet *set, CsGroup *group, CsResource *resource)
@@ -78,6 +92,7 @@ check_copy (CsProblemSet *set, CsGroup *group, CsResource *resource)
       cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);
       if (g_str_equal (key, "not-replicating")) /* Redis gives the cause only in its log */
         cs_problem_offer (problem, CS_REMEDY_LOG);
+      offer_module_remedy (problem, group, resource, key);
     }
 }
 

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-remedy.h"
 #include "cs-engine-state.h"
 #include "cs-find.h"
 #include "cs-level.h"
@@ -28,9 +29,9 @@ is_unset (CsProblemSet *set, CsObjectKind kind, const char *id, const char *prop
 static void
 offer (CsProblem *problem, const char *path, const char *description, const char *command, const char *setting)
 {
-  GVariant *remedy = g_variant_new_parsed (
-    "{'action': <'properties'>, 'object': <%o>, 'node': <''>, 'description': <%s>, 'command': <%s>}", path, description,
-    CS_FORMAT ("%s %s", command, setting));
+  g_autofree char *whole = g_strjoin (" ", command, setting, NULL);
+  GVariant *remedy = cluster_remedy_to_variant (&(ClusterRemedy){
+    "properties", path, .description = description, .command = whole, .settings = (const char *[]){ setting, NULL } });
 
   g_ptr_array_add (problem->remedies, g_variant_ref_sink (remedy));
 }

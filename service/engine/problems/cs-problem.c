@@ -85,6 +85,7 @@ static const struct
   const char *action;
   const char *description;
   const char *command; /* may have places for the name and the node */
+  const char *setting; /* (nullable): NAME=VALUE, which ends the command; without a value, the caller gives one */
 } remedies[] = {
   [CS_REMEDY_ONLINE] = { "bring-online", N_("Bring the group online"), "cluster group online %s" },
   [CS_REMEDY_RETRY] = { "bring-online", N_("After a repair, try all nodes again"), "cluster group online %s" },
@@ -92,7 +93,7 @@ static const struct
   [CS_REMEDY_CLEAR] = { "clear-failures", N_("After the repair, clear the failure"), "cluster group clear %s" },
   [CS_REMEDY_CLEAR_NODE] = { "clear-failures", N_("After the repair, clear the failure"), "cluster group clear %s --node=%s" },
   [CS_REMEDY_RELEASE] = { "release-hold", N_("Release the hold"), "cluster group release %s" },
-  [CS_REMEDY_PRIORITY] = { "properties", N_("Let the group start automatically"), "cluster group set %s Priority=2000" },
+  [CS_REMEDY_PRIORITY] = { "properties", N_("Let the group start automatically"), "cluster group set %s", "Priority=2000" },
   [CS_REMEDY_END_GROUP_MAINTENANCE] = { "end-maintenance-mode", N_("End maintenance mode"), "cluster maintenance off %s" },
   [CS_REMEDY_END_CLUSTER_MAINTENANCE] = { "end-maintenance-mode", N_("End maintenance mode"), "cluster maintenance off" },
   [CS_REMEDY_END_MAINTENANCE] = { "end-maintenance", N_("End maintenance"), "cluster resource maintenance %s off" },
@@ -100,7 +101,7 @@ static const struct
   [CS_REMEDY_CONFIRM_ABSENT] = { "confirm-offline", N_("If the resource is not running there, confirm it"), "cluster resource confirm-offline %s --node=%s" },
   [CS_REMEDY_EXPLAIN_RESOURCE] = { "explain", N_("Show the details"), "cluster resource explain %s" },
   [CS_REMEDY_SHOW_RESOURCE] = { "properties", N_("Show its properties"), "cluster resource show %s" },
-  [CS_REMEDY_SET_CHECK] = { "properties", N_("If the service works, correct the check"), "cluster resource set %s HealthCheck=%s" },
+  [CS_REMEDY_SET_CHECK] = { "properties", N_("If the service works, correct the check"), "cluster resource set %s", "HealthCheck=" },
   [CS_REMEDY_CONFIRM_DOWN] = { "confirm-down", N_("If the node is powered off, confirm it"), "cluster node confirm-down %s" },
   [CS_REMEDY_EXPLAIN_NODE] = { "explain", N_("Show the details"), "cluster explain node/%s" },
   [CS_REMEDY_RESUME] = { "resume", N_("Resume the node"), "cluster node resume %s" },
@@ -110,7 +111,7 @@ static const struct
   [CS_REMEDY_REBALANCE] = { "rebalance", N_("Even out the load"), "cluster rebalance" },
   [CS_REMEDY_ADD_WITNESS] = { "set-witness", N_("Install cluster-witness-server on a third machine, and add it"), "cluster quorum witness server Host=HOST" },
   [CS_REMEDY_ADD_FENCING] = { "new-fence-device", N_("Add a fence device"), "cluster fence create DEVICE --agent=AGENT" },
-  [CS_REMEDY_FENCING_POLICY] = { "properties", N_("Turn fencing on"), "cluster cluster set FencingPolicy=required" },
+  [CS_REMEDY_FENCING_POLICY] = { "properties", N_("Turn fencing on"), "cluster cluster set", "FencingPolicy=required" },
   [CS_REMEDY_LIST_DEVICES] = { "properties", N_("Check its fence devices"), "cluster fence list" },
   [CS_REMEDY_SHOW_DEVICE] = { "properties", N_("Use a power fencing agent, and give each node its own plug"), "cluster fence show %s" },
   [CS_REMEDY_RUN_SBD] = { "properties", N_("Run sbd with a watchdog on the node, or use another fence device"), "cluster fence show %s" },
@@ -120,7 +121,7 @@ static const struct
   [CS_REMEDY_TIME_DEVICE] = { "fence-drill", N_("Measure it, which reboots the node"), "cluster drill --fence %s" },
   [CS_REMEDY_PROBE] = { "probe", N_("After the repair, check again"), "cluster resource probe %s" },
   [CS_REMEDY_STOP_COPY] = { "probe", N_("Stop the copy by hand, or let a probe deal with it"), "cluster resource probe %s" },
-  [CS_REMEDY_IGNORE_COPY] = { "properties", N_("If it is not a copy, stop looking for one"), "cluster resource set %s OnStrayCopy=ignore" },
+  [CS_REMEDY_IGNORE_COPY] = { "properties", N_("If it is not a copy, stop looking for one"), "cluster resource set %s", "OnStrayCopy=ignore" },
   [CS_REMEDY_REMOVE_OWNER] = { "properties", N_("If the node needs it, keep it"), "cluster resource remove-owner %s %s" },
   [CS_REMEDY_ADD_OWNER] = { "properties", N_("If it was only installed, stop it and make the node a standby"), "cluster resource add-owner %s %s" },
   [CS_REMEDY_RESTART] = { "restart", N_("Restart the resource"), "cluster resource restart %s" },
@@ -131,7 +132,7 @@ static const struct
   [CS_REMEDY_ACCEPT] = { "accept", N_("If the differences are intended, accept them"), "cluster resource accept %s" },
   [CS_REMEDY_DRAIN] = { "drain", N_("Move the groups away, and then resume the node"), "cluster node drain %s" },
   [CS_REMEDY_SHOW_UPDATE] = { "sequences", N_("Show the steps of the update"), "cluster update --status" },
-  [CS_REMEDY_NO_OUTSIDE_CHECK] = { "properties", N_("If a firewall is meant to keep out the other nodes, check only the gateway"), "cluster resource set %s OutsideCheck=gateway" },
+  [CS_REMEDY_NO_OUTSIDE_CHECK] = { "properties", N_("If a firewall is meant to keep out the other nodes, check only the gateway"), "cluster resource set %s", "OutsideCheck=gateway" },
   [CS_REMEDY_LOG] = { "log", N_("Show the log"), "cluster resource log %s --node=%s" },
 };
 /* clang-format on */
@@ -313,20 +314,30 @@ cs_problem_offer_for (CsProblem *self, CsRemedy remedy, const char *path, const 
   cs_problem_offer_on (self, remedy, path, name, self->node);
 }
 
-/* @value fills the second place of the command. */
+/* @value fills the second place of the command, or completes the setting. */
 static void
 offer (CsProblem *self, CsRemedy remedy, const char *path, const char *name, const char *node, const char *value)
 {
   g_auto (GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+  GString *command = g_string_new (NULL);
+  const char *setting = remedies[remedy].setting;
 
+  g_string_printf (command, remedies[remedy].command, CS_WORD (name), CS_WORD (value));
   cs_dictionary_add (&fields, "action", g_variant_new_string (remedies[remedy].action));
   cs_dictionary_add (&fields, "object", g_variant_new_object_path (path));
   cs_dictionary_add (&fields, "node", g_variant_new_string (node));
   if (remedy == CS_REMEDY_CLEAR || remedy == CS_REMEDY_CLEAR_NODE)
     cs_dictionary_add (&fields, "all-nodes", g_variant_new_boolean (remedy == CS_REMEDY_CLEAR));
   cs_dictionary_add (&fields, "description", g_variant_new_string (_ (remedies[remedy].description)));
-  cs_dictionary_add (&fields, "command",
-                     g_variant_new_printf (remedies[remedy].command, CS_WORD (name), CS_WORD (value)));
+  if (setting != NULL)
+    {
+      gboolean is_open = g_str_has_suffix (setting, "=");
+      g_autofree char *whole = g_strconcat (setting, is_open ? value : "", NULL);
+
+      g_string_append_printf (command, " %s%s", setting, is_open ? CS_WORD (value) : "");
+      cs_dictionary_add (&fields, "settings", g_variant_new_strv ((const char *[]){ whole }, 1));
+    }
+  cs_dictionary_add (&fields, "command", g_variant_new_take_string (g_string_free (command, FALSE)));
   g_ptr_array_add (self->remedies, g_variant_ref_sink (g_variant_builder_end (&fields)));
 }
 

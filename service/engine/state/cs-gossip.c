@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-remedy.h"
 #include "cs-action.h"
 #include "cs-engine-state.h"
 #include "cs-gathering.h"
 #include "cs-gossip.h"
+#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-recovery-state.h"
@@ -121,6 +123,18 @@ add_group (CsEngine        *self,
   return TRUE;
 }
 
+/* A node before level 7 would show the remedies as a figure. */
+static void
+add_health (CsEngine   *self,
+            GPtrArray  *entries,
+            const char *id,
+            GVariant   *health)
+{
+  g_autoptr(GVariant) sent = cs_level_is_reached (self->model, CS_LEVEL_7) ? g_variant_ref (health) : cluster_remedy_split_health (health, NULL);
+
+  g_ptr_array_add (entries, g_variant_new ("{s@" CS_HEALTH_TYPE "}", id, sent));
+}
+
 static void
 add_resource (CsEngine        *self,
               CsResource      *resource,
@@ -155,7 +169,7 @@ add_resource (CsEngine        *self,
   if (run->recovery.step != CS_RECOVERY_IDLE)
     g_ptr_array_add (extras->steps, g_variant_new ("{s(yy)}", resource->id, run->recovery.step, run->recovery.evidence));
   if (run->health != NULL)
-    g_ptr_array_add (extras->health, g_variant_new ("{s@" CS_HEALTH_TYPE "}", resource->id, run->health));
+    add_health (self, extras->health, resource->id, run->health);
 }
 
 static guint

@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-remedy.h"
+#include "cluster-shell.h"
+
+/* The actions that a module can offer. See cluster_resource_set_degraded_with_remedy(). */
+typedef struct
+{
+  const char *action;
+  const char *description;
+  const char *verb;        /* of `cluster volume`, or NULL for `cluster resource set` */
+  const char *placeholder; /* (nullable): stands in the command if the remedy names no node */
+} Offer;
+
+/* clang-format off */
+static const Offer offers[] = {
+  { "properties", N_("Change the settings") },
+  { "grow-volume", N_("Grow the volume"), "grow", "SIZE" },
+  { "replace-copy", N_("Give up the copy, and make a new one"), "replace", "NODE" },
+  { "use-copy", N_("Continue with one copy, and overwrite the other"), "use", "NODE" },
+};
+/* clang-format on */
+
+static const Offer *
+find_offer (const char *action)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (offers); i++)
+    if (g_strcmp0 (offers[i].action, action) == 0)
+      return &offers[i];
+  return NULL;
+}
+
+static gboolean
+are_settings (const char *const *settings)
+{
+  for (guint i = 0; settings[i] != NULL; i++)
+    if (!g_ascii_isalpha (*settings[i]) || strchr (settings[i], '=') == NULL)
+      return FALSE;
+  return settings[0] != NULL;
+}
+
+static char *
+make_command (const Offer *offer, const ClusterRemedy *remedy, const char *resource, const char *group)
+{
+  GString *command = g_string_new (offer->verb != NULL ? "cluster volume" : "cluster resource");
+
+  cluster_shell_append (command, offer->verb != NULL ? offer->verb : "set");
+  cluster_shell_append (command, offer->verb != NULL ? group : resource);
+  if (offer->verb != NULL)
+    cluster_shell_append (command, *remedy->node != '\0' ? remedy->node : offer->placeholder);
+  for (guint i = 0; remedy->settings != NULL && remedy->settings[i] != NULL; i++)
+    cluster_shell_append (command, remedy->settings[i]);
+  return g_string_free (command, FALSE);
+}
+
+/* Returns a floating a{sv}. */
+GVariant *
+cluster_remedy_to_variant (const ClusterRemedy *remedy)
+{
+  const char *const texts[][2] = { { "node", remedy->node },
+                                   { "description", remedy->description },
+                                   { "command", remedy->command } };
+  GVariantBuilder fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+
+  g_variant_builder_add (&fields, "{sv}", "action",
+                         g_variant_new_string (remedy->action != NULL ? remedy->action : ""));
+  g_variant_builder_add (&fields, "{sv}", "object",
+                         g_variant_new_object_path (remedy->object != NULL ? remedy->object : "/"));
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    g_variant_builder_add (&fields, "{sv}", texts[i][0], g_variant_new_string (texts[i][1] != NULL ? texts[i][1] : ""));
+  if (remedy->control != NULL)
+    g_variant_builder_add (&fields, "{sv}", "control", g_variant_new_string (remedy->control));
+  if (remedy->path != NULL)
+    g_variant_builder_add (&fields, "{sv}", "path", g_variant_new_string (remedy->path));
+  if (remedy->settings != NULL)
+    g_variant_builder_add (&fields, "{sv}", "settings", g_variant_new_strv (remedy->settings, -1));
+  return g_variant_builder_end (&fields);
+}
+
+/* Adds the object, a description and the command to the @fields that a module has given for @resource.
+ * Returns: (transfer full) (nullable): the remedy, or NULL if the fields are invalid or their action is unknown */
+GVariant *
+cluster_remedy_complete (GVariant *fields, const char *object, const char *resource, const char *group)
+{
+  ClusterRemedy remedy = { .object = object, .node = "" };
+  g_autofree const char **settings = NULL;
+  g_autofree char *command = NULL;
+  const Offer *offer;
+
+  g_variant_lookup (fields, "action", "&s", &remedy.action);
+  offer = find_offer (remedy.action);
+  if (offer == NULL)
+    return NULL;
+  if (offer->verb == NULL && (!g_variant_lookup (fields, "settings", "^a&s", &settings) || !are_settings (settings)))
+    return NULL;
+  if (g_strcmp0 (offer->placeholder, "NODE") == 0)
+    g_variant_lookup (fields, "node", "&s", &remedy.node);
+  remedy.settings = settings;
+  remedy.description = _ (offer->description);
+  remedy.command = command = make_command (offer, &remedy, resource, group);
+  return g_variant_ref_sink (cluster_remedy_to_variant (&remedy));
+}
+
+/* @health is an `(a(sss)a{sv})`. @remedies (optional) gets its CLUSTER_REMEDIES_ENTRY, or NULL.
+ * Returns: (transfer full): @health without that entry */
+GVariant *
+cluster_remedy_split_health (GVariant *health, GVariant **remedies)
+{
+  g_autoptr (GVariant) figures = g_variant_get_child_value (health, 1), degradations = NULL;
+  GVariantDict rest;
+
+  if (remedies != NULL)
+    *remedies = g_variant_lookup_value (figures, CLUSTER_REMEDIES_ENTRY, CLUSTER_REMEDIES_TYPE);
+  if (!g_variant_lookup (figures, CLUSTER_REMEDIES_ENTRY, "*", NULL))
+    return g_variant_ref (health);
+  degradations = g_variant_get_child_value (health, 0);
+  g_variant_dict_init (&rest, figures);
+  g_variant_dict_remove (&rest, CLUSTER_REMEDIES_ENTRY);
+  return g_variant_ref_sink (g_variant_new ("(@a(sss)@a{sv})", degradations, g_variant_dict_end (&rest)));
+}
