@@ -3,7 +3,7 @@ test('checks', python3, args: files('test-checks.py'), suite: 'house', timeout: 
 test('house-calls', python3, args: files('test-calls.py'), suite: 'house', timeout: 60)
 test('owners', python3, args: files('test-owners.py'), suite: 'house')
 test('summary', python3, args: files('test-summary.py'), suite: 'house')
-foreach check : ['access-keys', 'contract', 'files', 'includes', 'links', 'owners', 'potfiles', 'reference', 'spawns', 'translations', 'type-names']
+foreach check : ['access-keys', 'contract', 'files', 'includes', 'links', 'messages', 'owners', 'potfiles', 'reference', 'spawns', 'translations', 'type-names']
   test('check-' + check, python3, args: [files('check-' + check + '.py'), meson.project_source_root()], suite: 'house')
 endforeach
 if get_option('b_sanitize') == 'none' and not get_option('b_coverage')

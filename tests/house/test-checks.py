@@ -259,6 +259,22 @@ class Spawns(Fixture):
         self.assert_refused("spawns", "cluster-ssh.c", "remove its exception")
 
 
+class Messages(Fixture):
+    def test_comparisons_and_other_texts_are_accepted(self):
+        self.write("cli/a.c", 'strstr (message, name); g_str_has_suffix (summary, "."); strchr (word, \'=\');\n'
+                   '/* strstr (message, "full") */ g_str_has_prefix (command, "cluster ");\n')
+        self.write("lib/text/cluster-plain-advice.c", 'strstr (message, ": cluster ");\n')
+        self.assert_accepted("messages")
+
+    def test_searches_for_wording_are_refused(self):
+        for search in ('strstr (error->message, "is full")', 'strstr (text, MARKER)', 'strchr (summary, \' \')',
+                       'g_str_has_prefix (get_reason (a, b),\n _ ("Node"))', 'g_strsplit (details, "; ", -1)',
+                       'g_regex_match_simple ("[0-9]+", cause, 0, 0)', 'g_regex_match (pattern, message, 0, NULL)'):
+            with self.subTest(search):
+                self.write("admin-gui/base/a.c", f'#define MARKER ": cluster "\n/*\n */\nf ({search});\n')
+                self.assert_refused("messages", "admin-gui/base/a.c:4")
+
+
 class Potfiles(Fixture):
     def test_listed(self):
         self.write("po/POTFILES.in", "cli/a.c\n")
