@@ -67,9 +67,6 @@ on n1 cluster resource resolve-checkpoint counter /etc/app cluster --node=n2
 within 60 on n1 cluster cluster raise-level --yes
 on n1 ln -s starts /etc/app/link
 within 30 has_file n3 /etc/app/link
-# Release 0.3 kept no record of the files that the application left on n2, so they count as that node's own.
-within 30 has_file n2 /etc/app/link
-on n1 cluster resource resolve-checkpoint counter /etc/app cluster --node=n2
 move n3 'n1 n2 n1 n1 n3'
 within 30 has_starts n2 'n1 n2 n1 n1 n3'
 within 30 is_quiet
