@@ -5,12 +5,6 @@
 
 G_BEGIN_DECLS
 
-/* The features that release 0.4 added. */
-#define CS_LEVEL_5 5
-
-/* The features that release 0.5 added. */
-#define CS_LEVEL_6 6
-
 /* The features of release 0.5. A database with a lower level counts as having this one. */
 #define CS_LEVEL_OLDEST 6
 

@@ -65,7 +65,7 @@ START_TEST (a_remedy_is_no_figure_and_reaches_other_nodes_at_level_7)
 {
   team_begin (3);
   team_online ("web", 1);
-  for (guint level = CS_LEVEL_6; level <= CS_LEVEL_7; level++)
+  for (guint level = CS_LEVEL_OLDEST; level <= CS_LEVEL_7; level++)
     {
       g_autofree char *health =
         g_strdup_printf ("([('full', 'at %u', '')], {':remedies': <{'full': {'action': <'grow-volume'>}}>})", level);
