@@ -1,27 +1,70 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-module_sources = files('generic-service.c', 'service-bus.c', 'service-choices.c', 'service-order.c', 'service-start.c', 'service-unit.c')
-module_sources += files('service-application.c', 'service-compose-review.c', 'service-compose-stray.c', 'service-compose.c', 'service-context.c', 'service-wrapper.c')
-module_sources += files('service-gate.c', 'service-job-review.c', 'service-runs.c', 'service-schedule.c', 'service-timer.c')
-module_sources += files('service-claim.c', 'service-follow.c', 'service-probe.c', 'service-reload.c', 'service-review.c')
-module_sources += files('service-family.c', 'service-hand-back.c', 'service-job.c', 'service-launch.c', 'service-limit.c', 'service-member.c', 'service-stop.c')
-module_sources += files('service-command.c', 'service-progress.c', 'service-properties.c')
-module_sources += files('service-inspect.c', 'service-inspect-configuration.c', 'service-inspect-data.c', 'service-inspect-mounts.c')
-module_sources += files('service-inspect-packages.c', 'service-inspect-processes.c', 'service-inspect-role.c', 'service-inspect-sockets.c', 'service-inspect-test.c', 'service-survey.c')
-module_sources += files('service-enable.c', 'service-guard-files.c', 'service-guard.c')
-module_sources += files('service-inspect-learned.c', 'service-inspect-links.c', 'service-inspect-observer.c', 'service-places.c')
-module_sources += files('service-cron.c', 'service-cron-clues.c')
-service_cron_dep = declare_dependency(
-  link_with: static_library('service-cron', files('service-cron-choice.c', 'service-cron-disk.c', 'service-cron-files.c', 'service-cron-merge.c',
-      'service-cron-operands.c', 'service-cron-packages.c', 'service-cron-record.c', 'service-cron-store.c', 'service-crontab.c'),
-    c_args: '-DCLUSTER_BIN_DIR="@0@"'.format(bindir), include_directories: [root_inc, include_directories('../../lib/resource')], dependencies: gio_unix_dep, pic: true, gnu_symbol_visibility: 'hidden'),
-  include_directories: include_directories('.'), dependencies: gio_unix_dep,
+generic_service_inc = include_directories('.', 'systemd', 'places', 'compose', 'timers', 'cron', 'observer', 'inspection')
+module_sources = files(
+  'generic-service.c',
+  'service-choices.c',
+  'service-cron.c',
+  'service-follow.c',
+  'service-guard-files.c',
+  'service-guard.c',
+  'service-hand-back.c',
+  'service-launch.c',
+  'service-probe.c',
+  'service-properties.c',
+  'service-reload.c',
+  'service-review.c',
+  'service-stop.c',
+  'compose/service-application.c',
+  'compose/service-compose-review.c',
+  'compose/service-compose-stray.c',
+  'compose/service-compose.c',
+  'compose/service-context.c',
+  'compose/service-wrapper.c',
+  'cron/service-cron-clues.c',
+  'inspection/service-inspect-configuration.c',
+  'inspection/service-inspect-data.c',
+  'inspection/service-inspect-learned.c',
+  'inspection/service-inspect-links.c',
+  'inspection/service-inspect-mounts.c',
+  'inspection/service-inspect-observer.c',
+  'inspection/service-inspect-packages.c',
+  'inspection/service-inspect-processes.c',
+  'inspection/service-inspect-role.c',
+  'inspection/service-inspect-sockets.c',
+  'inspection/service-inspect-test.c',
+  'inspection/service-inspect.c',
+  'places/service-places.c',
+  'places/service-survey.c',
+  'systemd/service-bus.c',
+  'systemd/service-claim.c',
+  'systemd/service-command.c',
+  'systemd/service-enable.c',
+  'systemd/service-family.c',
+  'systemd/service-job.c',
+  'systemd/service-limit.c',
+  'systemd/service-member.c',
+  'systemd/service-order.c',
+  'systemd/service-progress.c',
+  'systemd/service-start.c',
+  'systemd/service-unit.c',
+  'timers/service-gate.c',
+  'timers/service-job-review.c',
+  'timers/service-runs.c',
+  'timers/service-schedule.c',
+  'timers/service-timer.c',
 )
-executable('cluster-release-cron', 'service-cron-release.c', include_directories: root_inc, dependencies: [service_cron_dep, cluster_run_dep], install: true, install_dir: libexecdir)
+service_cron_dep = declare_dependency(
+  link_with: static_library('service-cron', files('cron/service-cron-choice.c', 'cron/service-cron-disk.c', 'cron/service-cron-files.c', 'cron/service-cron-merge.c',
+      'cron/service-cron-operands.c', 'cron/service-cron-packages.c', 'cron/service-cron-record.c', 'cron/service-cron-store.c', 'cron/service-crontab.c'),
+    c_args: '-DCLUSTER_BIN_DIR="@0@"'.format(bindir), include_directories: [root_inc, include_directories('../../lib/resource')], dependencies: gio_unix_dep, pic: true, gnu_symbol_visibility: 'hidden'),
+  include_directories: generic_service_inc, dependencies: gio_unix_dep,
+)
+executable('cluster-release-cron', 'cron/service-cron-release.c', include_directories: root_inc, dependencies: [service_cron_dep, cluster_run_dep], install: true, install_dir: libexecdir)
 module_dependencies = [service_cron_dep, cluster_bounded_call_dep, cluster_command_dep, cluster_mount_table_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]
 
-observer_sources = files('service-observer.c', 'service-observer-packages.c', 'service-observer-queue.c', 'service-observer-record.c', 'service-places.c', 'service-survey.c')
-executable('cluster-observer', 'cluster-observer.c', observer_sources,
-  include_directories: root_inc,
+observer_sources = files('observer/service-observer.c', 'observer/service-observer-packages.c', 'observer/service-observer-queue.c', 'observer/service-observer-record.c', 'places/service-places.c', 'places/service-survey.c')
+executable('cluster-observer', 'observer/cluster-observer.c', observer_sources,
+  include_directories: [root_inc, generic_service_inc],
   dependencies: gio_unix_dep,
   install: true,
   install_dir: libexecdir,

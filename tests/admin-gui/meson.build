@@ -181,13 +181,13 @@ test('administrator-console',
 # On machines of the lab.
 if has_service
   test('administrator-jobs', bash,
-    args: [files('../lab/test-administrator-jobs.sh'), meson.project_build_root()],
+    args: [files('../lab/clients/test-administrator-jobs.sh'), meson.project_build_root()],
     depends: [admin_schemas, cluster_templates],
     suite: ['lab', 'long'],
     timeout: 900,
   )
   test('founding', bash,
-    args: [files('../lab/test-founding.sh'), meson.project_build_root(),
+    args: [files('../lab/nodes/test-founding.sh'), meson.project_build_root(),
       executable('found-cluster', 'found-cluster.c', include_directories: root_inc, dependencies: admin_model_dep)],
     suite: 'lab',
     timeout: 600,

@@ -83,10 +83,10 @@ def breach(source, target):
     here, there = area_of(source), area_of(target)
     if here == there == ("service", "engine") and engine_rank(target) > engine_rank(source):
         return f"goes up: {source.parent} is below {target.parent}"
-    if source.parent != target.parent:
+    if source.parent.parts[:3] != target.parent.parts[:3]:
         if here == there and here in DIVIDED and target.parent.name != "protocol":
             return f"crosses processes: the folders of {here[1]}/ share only protocol/"
-        if str(target.parent) in HELPERS and here != ("service", "demo"):
+        if "/".join(target.parent.parts[:3]) in HELPERS and here != ("service", "demo"):
             return f"crosses processes: {target.parent} is a program of its own"
     if here == there or there[0] == "introspection" and here[0] in ("lib", "service"):
         return None

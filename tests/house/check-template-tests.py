@@ -20,7 +20,7 @@ def find_faults(root: Path, build: Path) -> list[str]:
     shipped = {path.name.removesuffix(SUFFIX) for path in root.glob(f"data/templates/*{SUFFIX}")}
     tests = json.loads((build / "meson-info/intro-tests.json").read_text())
     registered = {Path(word).name for test in tests for word in test["cmd"]}
-    scripts = [path for path in root.glob("tests/lab/test-*.sh") if path.name in registered]
+    scripts = [path for path in root.glob("tests/lab/**/test-*.sh") if path.name in registered]
     faults = [] if shipped else ["data/templates: has no templates"]
     tested: set[str] = set()
     for script in sorted([*scripts, *root.glob("tests/vm/test-vm-*.sh")]):

@@ -78,7 +78,7 @@ class Includes(Fixture):
                 (self.root / f"service/{low}/up.c").unlink()
 
     def test_the_engine_has_layers(self):
-        self.write("service/engine/state/cs-lease.h", "")
+        self.write("service/engine/state/nodes/cs-lease.h", "")
         self.write("service/engine/local/cs-drain.h", "")
         self.include("service/engine/local/a.c", "cs-lease.h")
         self.assert_accepted("includes")

@@ -9,9 +9,9 @@ import unittest
 
 CHECK = pathlib.Path(__file__).resolve().parent / "check-owners.py"
 HEADERS = {
-    "state/cs-run.h": "typedef struct\n{\n  /* Written by a.c */\n  Retry retry, other;\n} CsResourceRun;\n"
+    "state/core/cs-run.h": "typedef struct\n{\n  /* Written by a.c */\n  Retry retry, other;\n} CsResourceRun;\n"
                       "typedef struct\n{\n  /* Written by b.c */\n  Migration migration;\n} CsGroupRun;\n",
-    "state/cs-watch.h": "typedef struct\n{\n  /* Written by b.c */\n  GHashTable *ids;\n} CsWatch;\n",
+    "state/core/cs-watch.h": "typedef struct\n{\n  /* Written by b.c */\n  GHashTable *ids;\n} CsWatch;\n",
 }
 PASSED = (0, "each field has one writer")
 WRITES = [
@@ -63,8 +63,8 @@ class Owners(unittest.TestCase):
         self.assertEqual(self.check("b.c", code + "CsJobRun *run; run->retry = 1;"), PASSED)
 
     def test_a_field_needs_an_owner(self):
-        self.assertEqual(self.check("state/cs-watch.h", "typedef struct\n{\n  int ms;\n} CsWatch;"),
-                         (1, "state/cs-watch.h: CsWatch.ms has no owner"))
+        self.assertEqual(self.check("state/core/cs-watch.h", "typedef struct\n{\n  int ms;\n} CsWatch;"),
+                         (1, "state/core/cs-watch.h: CsWatch.ms has no owner"))
 
     def test_reports_only_read(self):
         self.assertEqual(self.check("report/c.c", "cs_engine_group_run (group)->token = 0;"),

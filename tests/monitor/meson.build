@@ -70,11 +70,11 @@ test('monitor-udp',
 
 test('monitor-diagnosis',
   executable('test-diagnosis', 'test-diagnosis.c',
-    '../../service/monitor/host/cs-diagnosis.c',
-    '../../service/monitor/host/cs-file-servers.c',
-    '../../service/monitor/host/cs-process-sockets.c',
-    '../../service/monitor/host/cs-process-work.c',
-    include_directories: [root_inc, include_directories('../../service/monitor/host')],
+    '../../service/monitor/host/checks/cs-diagnosis.c',
+    '../../service/monitor/host/system/cs-file-servers.c',
+    '../../service/monitor/host/system/cs-process-sockets.c',
+    '../../service/monitor/host/system/cs-process-work.c',
+    include_directories: [root_inc, monitor_host_inc],
     dependencies: [monitor_dep, cluster_reach_dep, check_dep],
   ),
   suite: 'monitor',
@@ -94,31 +94,31 @@ test('vendor-example', files('contained.sh'),
 )
 
 checkpoint_host_sources = []
-foreach name : ['checkpoint-agent', 'checkpoint-copies', 'checkpoint-files', 'checkpoint-merge', 'checkpoint-pass', 'checkpoint-write',
-                'checkpoint-previous', 'checkpoint-version', 'configuration-test', 'monitor-ask', 'redaction']
-  checkpoint_host_sources += files('../../service/monitor/host/cs-' + name + '.c')
+foreach name : ['checkpoints/cs-checkpoint-agent', 'checkpoints/cs-checkpoint-copies', 'checkpoints/cs-checkpoint-files', 'checkpoints/cs-checkpoint-merge', 'checkpoints/cs-checkpoint-pass', 'checkpoints/cs-checkpoint-write',
+                'checkpoints/cs-checkpoint-previous', 'checkpoints/cs-checkpoint-version', 'checkpoints/cs-configuration-test', 'output/cs-monitor-ask', 'output/cs-redaction']
+  checkpoint_host_sources += files('../../service/monitor/host/' + name + '.c')
 endforeach
-checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])
+checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: [root_inc, monitor_host_inc], dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])
 
 test('monitor-checkpoints', executable('test-checkpoints', 'test-checkpoints.c', link_with: checkpoint_host,
-  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
+  include_directories: [root_inc, monitor_host_inc], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 test('checkpoint-passes', executable('test-checkpoint-passes', 'test-checkpoint-passes.c', link_with: checkpoint_host,
-  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [checkpoints_dep, check_dep]),
+  include_directories: [root_inc, monitor_host_inc], dependencies: [checkpoints_dep, check_dep]),
   suite: 'monitor')
 
 test('checkpoint-formats', executable('test-checkpoint-formats', 'test-checkpoint-formats.c', link_with: checkpoint_host,
-  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [checkpoints_dep, check_dep]),
+  include_directories: [root_inc, monitor_host_inc], dependencies: [checkpoints_dep, check_dep]),
   args: files('../compat/checkpoint-format.txt'), suite: 'monitor')
 
 test('checkpoint-changes', executable('test-checkpoint-changes', 'test-checkpoint-changes.c', link_with: checkpoint_host,
-  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
+  include_directories: [root_inc, monitor_host_inc], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
-test('start-order', executable('test-start-order', 'test-start-order.c', '../../service/monitor/host/cs-call-board.c', '../../service/monitor/host/cs-call-pool.c',
-  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
+test('start-order', executable('test-start-order', 'test-start-order.c', '../../service/monitor/host/calls/cs-call-board.c', '../../service/monitor/host/calls/cs-call-pool.c',
+  include_directories: [root_inc, monitor_host_inc], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
-test('outside-request', executable('test-outside-request', 'test-outside-request.c', '../../service/monitor/host/cs-outside-request.c',
-  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
+test('outside-request', executable('test-outside-request', 'test-outside-request.c', '../../service/monitor/host/checks/cs-outside-request.c',
+  include_directories: [root_inc, monitor_host_inc], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 test('bounded-call', executable('test-bounded-call', 'test-bounded-call.c',
   include_directories: root_inc, dependencies: [monitor_dep, check_dep]), suite: 'monitor', env: test_env, timeout: 120)
@@ -126,21 +126,21 @@ test('network-mounts', executable('test-network-mounts', 'test-network-mounts.c'
   include_directories: root_inc, dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 configuration_sources = []
-foreach name : ['checkpoint-files', 'checkpoint-write', 'configuration-copy', 'configuration-entry', 'file-notes', 'configuration-facts', 'configuration-files',
-                'configuration-mentions', 'configuration-test', 'redaction', 'stamp', 'system-facts', 'unit-files',
-                'check-choice', 'package-defaults', 'process-sockets', 'process-work', 'unit-inspection']
-  configuration_sources += files('../../service/monitor/host/cs-' + name + '.c')
+foreach name : ['checkpoints/cs-checkpoint-files', 'checkpoints/cs-checkpoint-write', 'review/cs-configuration-copy', 'review/cs-configuration-entry', 'review/cs-file-notes', 'review/cs-configuration-facts', 'review/cs-configuration-files',
+                'review/cs-configuration-mentions', 'checkpoints/cs-configuration-test', 'output/cs-redaction', 'system/cs-stamp', 'system/cs-system-facts', 'system/cs-unit-files',
+                'review/cs-check-choice', 'review/cs-package-defaults', 'system/cs-process-sockets', 'system/cs-process-work', 'review/cs-unit-inspection']
+  configuration_sources += files('../../service/monitor/host/' + name + '.c')
 endforeach
 test('configuration', executable('test-configuration', 'test-configuration.c', configuration_sources,
-  include_directories: [root_inc, include_directories('../../service/monitor/host')],
+  include_directories: [root_inc, monitor_host_inc],
   dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep, check_dep]), suite: 'monitor', timeout: 120)
 
 test('package-defaults', executable('test-package-defaults', 'test-package-defaults.c', configuration_sources,
-  include_directories: [root_inc, include_directories('../../service/monitor/host')],
+  include_directories: [root_inc, monitor_host_inc],
   dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep, check_dep]), suite: 'monitor', timeout: 120)
 
-test('loaded-files', executable('test-loaded-files', 'test-loaded-files.c', '../../service/monitor/host/cs-loaded-files.c', '../../service/monitor/host/cs-stamp.c',
-  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
+test('loaded-files', executable('test-loaded-files', 'test-loaded-files.c', '../../service/monitor/host/system/cs-loaded-files.c', '../../service/monitor/host/system/cs-stamp.c',
+  include_directories: [root_inc, monitor_host_inc], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 test('long-lines', executable('test-long-lines', 'test-long-lines.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
   suite: 'monitor', timeout: 120)

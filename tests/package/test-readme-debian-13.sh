@@ -32,4 +32,4 @@ for name in server client; do cp "$builder/packages/cluster-$name"_*.deb "$node/
 install_in "$node" systemd-sysv dbus iproute2 nftables openssh-server postgresql haproxy
 # The nodes reach no mirror, so the product's dependencies wait in apt's cache.
 install_in "$node" --download-only /root/{server,client}.deb
-CLUSTER_LAB_ROOT=$node "$here/../lab/test-readme.sh" "$1" "$node"/root/{server,client}.deb
+CLUSTER_LAB_ROOT=$node "$here/../lab/databases/test-readme.sh" "$1" "$node"/root/{server,client}.deb

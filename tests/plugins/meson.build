@@ -53,12 +53,12 @@ test('multipath-map', executable('test-multipath-map', 'test-multipath-map.c', i
 test('nfs-daemons', find_program('test-nfs-daemons.sh'), args: files('../../plugins/ocf-agent/agents/nfs-server'), suite: 'plugins', timeout: 120)
 
 inspection_sources = ['test-service-inspection.c']
-foreach part : ['inspect-configuration', 'inspect-data', 'inspect-learned', 'inspect-links', 'inspect-mounts', 'inspect-packages', 'inspect-test', 'places', 'survey']
-  inspection_sources += '../../plugins/generic-service/service-@0@.c'.format(part)
+foreach part : ['inspection/service-inspect-configuration', 'inspection/service-inspect-data', 'inspection/service-inspect-learned', 'inspection/service-inspect-links', 'inspection/service-inspect-mounts', 'inspection/service-inspect-packages', 'inspection/service-inspect-test', 'places/service-places', 'places/service-survey']
+  inspection_sources += '../../plugins/generic-service/@0@.c'.format(part)
 endforeach
 test('service-inspection',
   executable('test-service-inspection', inspection_sources,
-    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+    include_directories: [root_inc, generic_service_inc],
     dependencies: [cluster_mount_table_dep, cluster_text_dep, check_dep],
   ),
   suite: 'plugins',
@@ -73,7 +73,7 @@ test('service-cron',
 
 test('service-observer',
   executable('test-service-observer', 'test-service-observer.c', observer_sources,
-    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+    include_directories: [root_inc, generic_service_inc],
     dependencies: [gio_unix_dep, check_dep],
   ),
   suite: 'plugins',
@@ -82,8 +82,8 @@ test('service-observer',
 )
 
 test('service-runs',
-  executable('test-service-runs', 'test-service-runs.c', '../../plugins/generic-service/service-runs.c',
-    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+  executable('test-service-runs', 'test-service-runs.c', '../../plugins/generic-service/timers/service-runs.c',
+    include_directories: [root_inc, generic_service_inc],
     dependencies: [glib_dep, check_dep],
   ),
   suite: 'plugins',
@@ -91,8 +91,8 @@ test('service-runs',
 )
 
 test('service-wrapper',
-  executable('test-service-wrapper', 'test-service-wrapper.c', '../../plugins/generic-service/service-wrapper.c',
-    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+  executable('test-service-wrapper', 'test-service-wrapper.c', '../../plugins/generic-service/compose/service-wrapper.c',
+    include_directories: [root_inc, generic_service_inc],
     dependencies: [glib_dep, check_dep],
   ),
   suite: 'plugins',

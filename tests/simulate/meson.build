@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Whole clusters in one process. The disk is the one of the tests of the replica; monitors and watchdogs are those of the engine's.
-simulate_inc = include_directories('../replication', '../../service/monitor/host', '../../service/replication')
+simulate_inc = [include_directories('../replication', '../../service/replication'), monitor_host_inc]
 simulate_sources = files(
   'sim-calls.c',
   'sim-capacity.c',
@@ -49,8 +49,8 @@ foreach name : ['clock_gettime', 'cs_copies_new', 'cs_lease_record_load', 'cs_le
   simulate_link_args += '-Wl,--wrap=' + name
 endforeach
 simulate_checker = static_library('simulate-checker',
-  '../../service/monitor/host/cs-checker.c', '../../service/monitor/host/cs-diagnosis.c', '../../service/monitor/host/cs-health-spec.c',
-  include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep])
+  '../../service/monitor/host/checks/cs-checker.c', '../../service/monitor/host/checks/cs-diagnosis.c', '../../service/monitor/host/checks/cs-health-spec.c',
+  include_directories: [root_inc, monitor_host_inc], dependencies: [monitor_dep, cluster_command_dep])
 simulate_dep = declare_dependency(link_args: simulate_link_args, link_with: simulate_checker, dependencies: [team_dep, service_dep, witness_dep])
 
 simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate_sources, include_directories: [root_inc, simulate_inc],
@@ -87,12 +87,12 @@ foreach name : ['apply', 'elect', 'follow', 'forward', 'heartbeat', 'log', 'prom
 endforeach
 mutated += 'mutated-cs-witness-block.c'
 originals += files('../../service/replication/cs-witness-block.c')
-foreach name : ['state/cs-phase.c', 'reconcile/cs-phase-keeper.c', 'local/cs-providers.c',
-                'local/cs-probe-wait.c', 'state/cs-probe-state.c', 'state/cs-doubt.c',
-                'state/cs-lease.c', 'reconcile/cs-roles.c', 'membership/cs-clone-decide.c',
-                'migration/cs-migration-steps.c', 'state/cs-migration.c', 'membership/cs-node-loss.c', 'placement/cs-room.c', 'local/cs-room-grant.c',
+foreach name : ['state/resources/cs-phase.c', 'reconcile/cs-phase-keeper.c', 'local/cs-providers.c',
+                'local/cs-probe-wait.c', 'state/copies/cs-probe-state.c', 'state/copies/cs-doubt.c',
+                'state/nodes/cs-lease.c', 'reconcile/cs-roles.c', 'membership/cs-clone-decide.c',
+                'migration/cs-migration-steps.c', 'state/resources/cs-migration.c', 'membership/cs-node-loss.c', 'placement/cs-room.c', 'local/cs-room-grant.c',
                 'recovery/cs-recovery-policy.c', 'recovery/cs-sick-instance.c', 'recovery/cs-stop-failure.c', 'placement/cs-fitness.c']
-  mutated += 'mutated-' + name.split('/')[1]
+  mutated += 'mutated-' + name.split('/')[-1]
   originals += files('../../service/engine' / name)
 endforeach
 mutants = custom_target('mutants', output: ['mutants.c'] + mutated, depend_files: originals,

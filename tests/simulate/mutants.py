@@ -14,17 +14,17 @@ FILES = ["cs-replica-apply.c", "cs-replica-elect.c", "cs-replica-follow.c", "cs-
          "cs-replica-log.c", "cs-replica-promise.c", "cs-replica-read.c", "cs-replica-store.c", "cs-replica-witness.c",
          "cs-replica-trust.c", "cs-witness-block.c"]
 # The faults of these files have names that start with "engine: ".
-FILES += ["../engine/state/cs-phase.c", "../engine/reconcile/cs-phase-keeper.c", "../engine/local/cs-providers.c"]
+FILES += ["../engine/state/resources/cs-phase.c", "../engine/reconcile/cs-phase-keeper.c", "../engine/local/cs-providers.c"]
 # And those of these with "clones: ".
 FILES += ["../engine/reconcile/cs-roles.c", "../engine/membership/cs-clone-decide.c"]
 # And those of this one with "isolation: ".
-LEASE = "../engine/state/cs-lease.c"
+LEASE = "../engine/state/nodes/cs-lease.c"
 FILES += [LEASE]
 # And those of these with "operator: ".
-FILES += ["../engine/local/cs-probe-wait.c", "../engine/state/cs-probe-state.c", "../engine/state/cs-doubt.c"]
+FILES += ["../engine/local/cs-probe-wait.c", "../engine/state/copies/cs-probe-state.c", "../engine/state/copies/cs-doubt.c"]
 # And those of these with "guests: ".
 STEPS = "../engine/migration/cs-migration-steps.c"
-FILES += [STEPS, "../engine/state/cs-migration.c", "../engine/membership/cs-node-loss.c", "../engine/placement/cs-room.c",
+FILES += [STEPS, "../engine/state/resources/cs-migration.c", "../engine/membership/cs-node-loss.c", "../engine/placement/cs-room.c",
           "../engine/local/cs-room-grant.c"]
 # And those of these with "health: ", followed by the rule of sim-harm.c that they break.
 POLICY = "../engine/recovery/cs-recovery-policy.c"
@@ -86,12 +86,12 @@ MUTANTS = [
       ("../engine/reconcile/cs-phase-keeper.c", "is_unsupported = !cs_phase_is_supported",
        "is_unsupported = !%s && !cs_phase_is_supported")]),
     ("engine: a provider's record from before an outage is believed",
-     [("../engine/state/cs-phase.c", "phase.is_current && phase.seen >= since",
+     [("../engine/state/resources/cs-phase.c", "phase.is_current && phase.seen >= since",
        "(%s || (phase.is_current && phase.seen >= since))")]),
     ("engine: a provider does not answer a dependent that asks",
      [("../engine/reconcile/cs-phase-keeper.c", "its.kind == CS_PHASE_WAITING &&", "!%s && its.kind == CS_PHASE_WAITING &&")]),
     ("engine: a dependent keeps running without its provider",
-     [("../engine/state/cs-phase.c", "&& cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind))",
+     [("../engine/state/resources/cs-phase.c", "&& cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind))",
        "&& (%s || cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind)))")]),
     ("clones: a primary hands over its role without being demoted",
      [("../engine/reconcile/cs-roles.c", "  run->order = cs_notifications_give_order",
@@ -107,11 +107,11 @@ MUTANTS = [
     ("operator: a start does not wait for a node that is in doubt",
      [("../engine/local/cs-probe-wait.c", "if (cs_doubt_is_open (self, part, node))", "if (!%s && cs_doubt_is_open (self, part, node))")]),
     ("operator: a failed probe counts as a no",
-     [("../engine/state/cs-probe-state.c", "&& answer->result != CS_PROBE_UNKNOWN", "&& (%s || answer->result != CS_PROBE_UNKNOWN)")]),
+     [("../engine/state/copies/cs-probe-state.c", "&& answer->result != CS_PROBE_UNKNOWN", "&& (%s || answer->result != CS_PROBE_UNKNOWN)")]),
     ("operator: a node that owned nothing runs nothing",
-     [("../engine/state/cs-doubt.c", "CS_NODE_LOST_AT) == 0", "CS_NODE_LOST_AT) * !%s == 0")]),
+     [("../engine/state/copies/cs-doubt.c", "CS_NODE_LOST_AT) == 0", "CS_NODE_LOST_AT) * !%s == 0")]),
     ("operator: a restart of clusterd forgets the doubt",
-     [("../engine/state/cs-doubt.c", "  self->doubts->last_round = cs_engine", "  if (%s)\n    return;\n  self->doubts->last_round = cs_engine")]),
+     [("../engine/state/copies/cs-doubt.c", "  self->doubts->last_round = cs_engine", "  if (%s)\n    return;\n  self->doubts->last_round = cs_engine")]),
     ("operator: the role that a probe finds is ignored",
      [("../engine/reconcile/cs-roles.c", "run->order == 0 && report->role != CS_ROLE_NONE", "!%s && run->order == 0 && report->role != CS_ROLE_NONE")]),
     ("the witness server lets a late write replace a newer one",
@@ -136,7 +136,7 @@ MUTANTS = [
     ("guests: a migration never ends after an unknown answer",
      [(STEPS, "now.steady_us >= run->retry_us", "now.steady_us >= run->retry_us && !%s")]),
     ("guests: a restarted clusterd acts before it has caught up",
-     [("../engine/state/cs-migration.c", "if (here->incarnation != 0 &&", "if (%s)\n    return FALSE;\n  if (here->incarnation != 0 &&")]),
+     [("../engine/state/resources/cs-migration.c", "if (here->incarnation != 0 &&", "if (%s)\n    return FALSE;\n  if (here->incarnation != 0 &&")]),
     ("guests: two moves get the same room",
      [("../engine/placement/cs-room.c", "else if (account == claim->target)", "else if (!%s && account == claim->target)"),
       ("../engine/local/cs-room-grant.c", "if (claim == NULL || here == NULL)", "if (%s || claim == NULL || here == NULL)")]),

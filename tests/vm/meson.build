@@ -13,5 +13,5 @@ test('vm-replicated-faults-debian-13', bash, args: [files('test-vm-replicated-fa
 test('vm-durability-disk', bash, args: [files('test-vm-durability.sh'), meson.project_build_root(), 'disk'], kwargs: vm_test)
 
 # Shows that a test written for containers also runs on virtual machines.
-test('vm-wedged-corosync', bash, args: [files('../lab/test-wedged-corosync.sh'), meson.project_build_root()],
+test('vm-wedged-corosync', bash, args: [files('../lab/nodes/test-wedged-corosync.sh'), meson.project_build_root()],
   env: {'CLUSTER_LAB_VM': '1'}, kwargs: vm_test)

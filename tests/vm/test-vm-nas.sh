@@ -3,7 +3,7 @@
 #
 # A guest and the file system below it outlive a pause of their NFS server, with the kernel's own client.
 # Meanwhile, two multipath disks have no path.
-# The only node is also the server. tests/lab/test-guest-waits.sh compares two nodes.
+# The only node is also the server. tests/lab/guests/test-guest-waits.sh compares two nodes.
 # Without KVM, the node needs a processor to itself.
 #
 #   test-vm-nas.sh BUILD_DIRECTORY

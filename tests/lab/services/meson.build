@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: GPL-2.0-or-later
+test('unit-stops', bash, args: [files('test-unit-stops.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
+test('units', bash, args: [files('test-units.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('demo-group', bash, args: [files('test-demo-group.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
+test('applications', bash, args: [files('test-applications.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('application-container', bash, args: [files('test-one-application.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+foreach name : ['generic-templates', 'checkpoints']
+  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
+endforeach
+test('office-servers', bash, args: [files('test-office-servers.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
+test('drift', bash, args: [files('test-drift.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
+test('ways', bash, args: [files('test-ways.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 900, priority: 10)
+test('hand-back', bash, args: [files('test-hand-back.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
+test('service-check', bash, args: [files('test-service-check.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
+test('own-servers', bash, args: [files('test-own-servers.sh'), meson.project_build_root()], suite: 'lab', timeout: 900)
+test('adopt-command', bash, args: [files('test-adopt-command.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
+test('observation', bash, args: [files('test-observation.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
+test('durability', bash, args: [files('test-durability.sh'), meson.project_build_root()], suite: 'lab', timeout: 900)
+test('cron-jobs', bash, args: [files('test-cron-jobs.sh'), meson.project_build_root()], suite: 'lab', timeout: 1200)
+test('scheduled-jobs', bash, args: [files('test-scheduled-jobs.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
+test('adoption', bash, args: [files('test-adoption.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 3600)
+test('whole-application', bash, args: [files('test-whole-application.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 3600)
