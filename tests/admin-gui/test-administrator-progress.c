@@ -167,9 +167,9 @@ START_TEST (test_progress_resumes_with_the_connection)
 END_TEST
 
 static gboolean
-can_update (gpointer window)
+can_remove_witness (gpointer window)
 {
-  return g_action_group_get_action_enabled (window, "update");
+  return g_action_group_get_action_enabled (window, "remove-witness");
 }
 
 /* A new bus means a new client, as after the reboot of the connected node. */
@@ -183,9 +183,9 @@ START_TEST (test_actions_follow_a_new_client)
   window_fixture_wait_for (window, "has been unreachable since");
   fixture_up ();
   window_fixture_wait_until_gone (window, "has been unreachable since");
-  ck_assert (!can_update (window));
-  set_update ("done", DRAINED);
-  fixture_wait (can_update, window);
+  ck_assert (!can_remove_witness (window));
+  window_fixture_set ("/org/cluster/Cluster", "org.cluster.Quorum", "{'Witness': <{'kind': <'disk'>}>}");
+  fixture_wait (can_remove_witness, window);
 }
 END_TEST
 

@@ -76,7 +76,7 @@ END_TEST
 
 /* Has n3 hear from n1 that web-0 is stopping, for a reason that has no parts. */
 static CsResource *
-hear_plain_reason (gboolean is_from_old_release)
+hear_plain_reason (void)
 {
   CsResource *resource = team_resource (team, 3, "web-0");
   CsEngine *engine = team->nodes[2].engine;
@@ -85,8 +85,7 @@ hear_plain_reason (gboolean is_from_old_release)
     "{'incarnation': <%t>, 'number': <@t 9999>, 'complete': <false>, 'groups': <@" CS_GOSSIP_GROUPS_TYPE " []>,"
     " 'resources': <[(%s, %t, %y, @x 0, '', %s, @u 0, @ax [], @t 0, @x 0, false)]>, %s: %v}",
     team->nodes[0].incarnation, resource->id, cs_ownership_get_token (engine, resource->group),
-    CS_RESOURCE_OFFLINE_PENDING, LOOKS_LIKE_ADVICE, is_from_old_release ? "unused" : CS_GOSSIP_RESOURCE_PARTS,
-    no_parts));
+    CS_RESOURCE_OFFLINE_PENDING, LOOKS_LIKE_ADVICE, CS_GOSSIP_RESOURCE_PARTS, no_parts));
 
   cs_engine_hear (engine, team->nodes[0].id, status, &team->now);
   team_flush (&team->nodes[2]);
@@ -94,17 +93,13 @@ hear_plain_reason (gboolean is_from_old_release)
   return resource;
 }
 
-START_TEST (a_reason_is_parsed_only_for_an_old_release)
+START_TEST (the_text_of_a_reason_is_not_parsed)
 {
   CsResource *resource;
 
   team_begin (3);
   team_online ("web", 1);
-  resource = hear_plain_reason (TRUE);
-  ck_assert (resource->cannot_stop);
-  ck_assert_pstr_eq (resource->why->cause, "it is busy");
-  ck_assert_pstr_eq (resource->why->remedy, "run: cluster status");
-  resource = hear_plain_reason (FALSE);
+  resource = hear_plain_reason ();
   ck_assert (!resource->cannot_stop);
   ck_assert_ptr_null (resource->why->remedy);
 }
@@ -117,7 +112,7 @@ main (void)
     a_paused_node_blocks_a_start_and_stops_nothing,
     a_lost_lease_stops_a_group_and_blocks_no_operation,
     other_nodes_get_the_remedy_and_the_failed_stop,
-    a_reason_is_parsed_only_for_an_old_release,
+    the_text_of_a_reason_is_not_parsed,
   };
 
   return team_check_run ("engine-conditions", tests, G_N_ELEMENTS (tests));

@@ -165,7 +165,7 @@ START_TEST (a_standby_must_reach_the_witness)
   team->lacks_witness = 2;
   team_run (team, 1000);
   assert_problems (1, "witness-failed:n2 >quorum-at-risk");
-  assert_listed ("cluster quorum witness none");
+  assert_listed ("Node “n2” cannot use the witness");
 }
 END_TEST
 

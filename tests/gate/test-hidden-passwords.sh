@@ -57,7 +57,7 @@ step "a password that the cluster does not know, and a secret where a line is cu
 cat >"$place/talker" <<'SCRIPT'
 #!/bin/sh
 [ "$1" = online ] || exit 0
-printf 'no postgres://shop:Hunter4@db/shop %0456d %s %0100d\n' 0 "$CLUSTER_PARAM_passwd" 0 >&2
+printf 'no postgres://shop:Hunter4@db/shop %0556d %s %0100d\n' 0 "$CLUSTER_PARAM_passwd" 0 >&2
 exit 1
 SCRIPT
 chmod +x "$place/talker"

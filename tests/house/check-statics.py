@@ -24,7 +24,7 @@ ONCE = re.compile(r"""(_parent_class|_private_offset|
 # Exceptions, each with its reason.
 KNOWN = {
     # A handler of crash signals knows nothing but the thread that crashed.
-    ("host_cs-call-board.c.o", "current_slot"),
+    ("host_calls_cs-call-board.c.o", "current_slot"),
 }
 SYMBOL = re.compile(r"^[0-9a-f]+ (.{7}) (\S+)\t([0-9a-f]+)\s+(.*)$")
 
