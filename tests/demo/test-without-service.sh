@@ -12,11 +12,12 @@ with_window=${1:?with Cluster Administrator: true or false}
 compiler=${2:?the C compiler}
 installed=$place/installed
 
+# GIO itself needs libmount, so a workstation has that.
 step "it is built where there is no Corosync"
 cat >"$place/pkg-config" <<'T'
 #!/bin/bash
 for word; do
-  [[ ! $word =~ ^(lib(cpg|quorum|votequorum|cmap|cfg|corosync_common|nl-route-3.0)|mount|polkit-(agent|gobject)-1)$ ]] || exit 1
+  [[ ! $word =~ ^(lib(cpg|quorum|votequorum|cmap|cfg|corosync_common|nl-3.0|nl-route-3.0)|polkit-(agent|gobject)-1)$ ]] || exit 1
 done
 exec pkg-config "$@"
 T
@@ -44,7 +45,7 @@ DESTDIR=$installed nice meson install -C "$place/build" >"$place/install.log" 2>
 if [ -s "$place/reused" ]; then
   xargs ninja -C "$build" -t deps <"$place/reused" >"$place/headers"
   grep -q '/glib\.h$' "$place/headers" || die "ninja does not list the headers of the objects"
-  ! grep -E '/include/(corosync|libmount|libnl3|polkit-1)/' "$place/headers" || die "a workstation needs headers of a node's libraries"
+  ! grep -E '/include/(corosync|libnl3|polkit-1)/' "$place/headers" || die "a workstation needs headers of a node's libraries"
 fi
 
 step "what is installed"

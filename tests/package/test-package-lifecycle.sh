@@ -63,7 +63,8 @@ install_without_restart ()
 
 install_from_source ()
 {
-  tar -C "$released" -cf - . | on "$1" tar -C / -xf - --keep-directory-symlink --no-overwrite-dir --no-same-owner
+  # Only the package for guests would take this program over.
+  tar -C "$released" --exclude=convert-to-virtual-machine -cf - . | on "$1" tar -C / -xf - --keep-directory-symlink --no-overwrite-dir --no-same-owner
   on "$1" sh -ec 'systemd-sysusers; systemd-tmpfiles --create cluster-tmpfiles.conf; systemctl daemon-reload; systemctl reload dbus
     systemctl enable --now clusterd'
 }
