@@ -242,8 +242,9 @@ control_async (CsMonitors          *monitors,
   CsMonitorPool *self = CS_MONITOR_POOL (monitors);
   g_autoptr(GTask) task = g_task_new (self, cancellable, callback, user_data);
   g_autoptr(GVariant) owned_input = g_variant_ref_sink (input);
+  g_autoptr(GVariant) owned_config = config != NULL ? g_variant_ref_sink (config) : NULL;
   GError *error = NULL;
-  CsPoolMember *member = cs_pool_member_for_call (self, type_name, resource_id, config, &error);
+  CsPoolMember *member = cs_pool_member_for_call (self, type_name, resource_id, owned_config, &error);
 
   if (member == NULL)
     {
