@@ -14,7 +14,8 @@
 #include "service-inspect-parts.h"
 #include "service-unit.h"
 
-/* The type verb `guard`: decides which units get a guard. service/engine/state/copies/cs-unit-guards.c builds its input. */
+/* The type verb `guard`: decides which units get a guard. service/engine/state/copies/cs-unit-guards.c builds its
+ * input. */
 
 /* Each move repeats the call, and a family seldom changes. */
 #define FAMILY_US (30 * G_TIME_SPAN_SECOND)

@@ -222,9 +222,9 @@ END_TEST
 START_TEST (a_setting_is_proposed_in_the_properties)
 {
   ClusterObject *server = find (CLUSTER_TYPE_RESOURCE_OBJECT, "shop-server");
-  g_autoptr (GVariant) remedy = g_variant_ref_sink (g_variant_new_parsed (
-    "{'action': <'properties'>, 'object': <%o>, 'settings': <['OnStrayCopy=ignore']>}",
-    cluster_object_get_path (server)));
+  g_autoptr (GVariant) remedy = g_variant_ref_sink (
+    g_variant_new_parsed ("{'action': <'properties'>, 'object': <%o>, 'settings': <['OnStrayCopy=ignore']>}",
+                          cluster_object_get_path (server)));
   GtkWidget *button = admin_remedy_button_new (get_client (), remedy), *properties;
   AdminEditor *editor;
 

@@ -22,7 +22,8 @@ ACCESSORS = {
     "CsResource": r"resource",
     "CsGroup": r"(?:\w+->)*group",
 }
-OWNED = {"CsResourceRun": "state/core/cs-run.h", "CsGroupRun": "state/core/cs-run.h", "CsWatch": "state/core/cs-watch.h"}
+OWNED = {"CsResourceRun": "state/core/cs-run.h", "CsGroupRun": "state/core/cs-run.h",
+         "CsWatch": "state/core/cs-watch.h"}
 COMMENT_OR_STRING = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"', re.S)
 ASSIGNMENT = re.compile(r"\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)")
 MUTATOR = r"g_(?:hash_table|array|ptr_array)_(?:add|append|insert|remove|replace|set|steal)\w*"

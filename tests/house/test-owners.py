@@ -10,7 +10,7 @@ import unittest
 CHECK = pathlib.Path(__file__).resolve().parent / "check-owners.py"
 HEADERS = {
     "state/core/cs-run.h": "typedef struct\n{\n  /* Written by a.c */\n  Retry retry, other;\n} CsResourceRun;\n"
-                      "typedef struct\n{\n  /* Written by b.c */\n  Migration migration;\n} CsGroupRun;\n",
+                           "typedef struct\n{\n  /* Written by b.c */\n  Migration migration;\n} CsGroupRun;\n",
     "state/core/cs-watch.h": "typedef struct\n{\n  /* Written by b.c */\n  GHashTable *ids;\n} CsWatch;\n",
 }
 PASSED = (0, "each field has one writer")

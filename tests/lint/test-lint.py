@@ -17,7 +17,7 @@ CLEANUP = """#include <glib.h>
 void
 g (void)
 {
-  g_autoptr(GError) first = NULL, second = NULL;
+  g_autoptr (GError) first = NULL, second = NULL;
   g_autolist (GError) all = NULL;
 
   second = first;

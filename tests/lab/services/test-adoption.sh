@@ -115,6 +115,7 @@ stop_strays ()
 {
   [ "$name" = compose ] || return 0
   # The cluster may stop the stack at once, so the host writes to its volume.
+  # shellcheck disable=SC2016
   on n2 sh -ec 'systemctl start podman.socket; DOCKER_HOST=unix:///run/podman/podman.sock /srv/shop/start
     for volume in /var/lib/podman/volumes/*/_data; do echo kept >"$volume/job"; done'
   within 120 has_no_containers
