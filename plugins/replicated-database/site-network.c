@@ -158,6 +158,7 @@ site_network_resolve (const char *const *names)
 char **
 site_network_list_addresses (ClusterResource *resource, const char *const *served)
 {
+  static const char *const everywhere[] = { "0.0.0.0", "::", NULL };
   g_autoptr (GVariant) virtual = cluster_resource_dup_virtual_addresses (resource);
   g_autoptr (GPtrArray) all = g_ptr_array_new ();
   g_auto (GStrv) own = dup_own_addresses (resource);
@@ -166,7 +167,7 @@ site_network_list_addresses (ClusterResource *resource, const char *const *serve
 
   /* While the cluster service has not named them, the server must stay reachable at the virtual addresses. */
   if (virtual == NULL)
-    served = (const char *const[]){ "0.0.0.0", "::", NULL };
+    served = everywhere;
   for (guint i = 0; served[i] != NULL; i++)
     g_ptr_array_add (all, (gpointer) served[i]);
   for (guint i = 0; own[i] != NULL; i++)

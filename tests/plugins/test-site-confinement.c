@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "cluster-resource-private.h"
 #include "site-network.h"
 #include "site-sandbox.h"
 
@@ -56,6 +57,18 @@ START_TEST (public_subnets_are_recognized)
 }
 END_TEST
 
+START_TEST (a_server_stays_reachable_until_its_virtual_addresses_are_known)
+{
+  static const ClusterResourceHost host = { 0 };
+  ClusterResource *resource = cluster_resource_new (&host, NULL, "1", "db", "type", "group", "n1", "/run");
+  g_auto (GStrv) addresses = site_network_list_addresses (resource, (const char *const[]){ "127.0.0.1", NULL });
+  g_autofree char *list = g_strjoinv (" ", addresses);
+
+  ck_assert_str_eq (list, "0.0.0.0 ::");
+  cluster_resource_free (resource);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -66,6 +79,7 @@ main (void)
 
   tcase_add_loop_test (all, settings_are_sorted, 0, G_N_ELEMENTS (units));
   tcase_add_loop_test (all, public_subnets_are_recognized, 0, G_N_ELEMENTS (subnets));
+  tcase_add_test (all, a_server_stays_reachable_until_its_virtual_addresses_are_known);
   suite_add_tcase (suite, all);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);
