@@ -88,6 +88,7 @@ on n1 cluster move web "$primary"
 on n1 cluster online web
 within 120 is_protected "$primary"
 start_writer "$primary"
+had_tls=$(sql "$primary" 'SHOW ssl')
 within 60 get_page
 read_pages &
 reader=$!
@@ -153,6 +154,10 @@ verify_rows
 for node in n1 n2 n3; do
   [ -n "$(on $node ss --no-header --listening --unix src /run/cluster-probe.socket)" ] || wrong "$node cannot answer probes"
 done
+if [ "$had_tls" = off ]; then
+  [[ $(on n1 cluster problems) == *"also without TLS"*"db-server Clients=auto"* ]] || wrong "the old access is not reported"
+  on n1 cluster resource set db-server Clients=auto
+fi
 within 60 on n1 cluster check
 events=$(on n1 cluster events --json --limit=5000)
 [[ $events == *update-done* && ! $events =~ node-fenced|resource-failed ]] || wrong "a resource has failed, or a node was fenced"
