@@ -56,8 +56,13 @@ def language_of(name: str) -> str:
     return "python" if re.match(rb"#!.*\bpython", first_line) else "other"
 
 
+def include_flag(build: Path, directory: str) -> str:
+    """clang-tidy does not spend time on the declarations in system headers."""
+    return f"-isystem{directory}" if directory.startswith("/usr/") else f"-I{(build / directory).resolve()}"
+
+
 def preprocessor_flags(build: Path, command: str) -> list[str]:
-    return [f"-I{(build / word[2:]).resolve()}" if word.startswith("-I") else word
+    return [include_flag(build, word[2:]) if word.startswith("-I") else word
             for word in shlex.split(command) if word.startswith(("-I", "-D"))]
 
 

@@ -42,7 +42,7 @@ configure_build ()
 # list_tier DIRECTORY [NAME...]
 list_tier ()
 {
-  tests/runner/tiers.py -- "$1" $tier all "${@:2}"
+  tests/runner/tiers.py --seed="$CLUSTER_SEED" -- "$1" $tier all "${@:2}"
   [ $tier != 2 ] || tests/runner/tiers.py -- "$1" rotating all "${@:2}"
 }
 
@@ -169,7 +169,7 @@ test_tier_2 ()
     run_pass "the other tests of the ordinary build" test_others
     wait "$builds"
     run_pass "the fuzzers" test_build build-fuzz
-    run_pass "the tests with sanitizers" test_build build-asan
+    run_pass "the seed's share of the tests with sanitizers" test_build build-asan
     wait_for_jobs
     run_failed_again
   fi

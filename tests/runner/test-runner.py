@@ -54,6 +54,13 @@ class Selection(unittest.TestCase):
         self.assertCountEqual(tiers.shuffle(names, 7), names)
         self.assertEqual(tiers.shuffle(names, 7), tiers.shuffle(names[::-1], 7))
 
+    def test_a_third_of_the_tests_gets_sanitizers_and_every_test_has_its_turn(self):
+        names = [f"unit-{number:02}" for number in range(90)]
+        draws = [tiers.draw_sanitized(names, seed) for seed in range(30)]
+        self.assertEqual({len(draw) for draw in draws}, {30})
+        self.assertEqual(set().union(*draws), set(names))
+        self.assertEqual(draws[0], sorted(draws[0]))
+
 
 class Passes(unittest.TestCase):
     def setUp(self):
@@ -109,7 +116,8 @@ class Passes(unittest.TestCase):
             self.add(name, suites)
         self.assertCountEqual(self.dev(), ["unit", "first"])
         self.assertFalse((self.root / "build-asan").exists())
-        self.assertCountEqual(self.dev("--tier2"), ["second", "lint", "share", "unit-asan"])
+        seed = next(seed for seed in range(1, 99) if tiers.draw_sanitized(["fuzz", "unit"], seed) == ["unit"])
+        self.assertCountEqual(self.dev("--tier2", f"--seed={seed}"), ["second", "lint", "share", "unit-asan"])
         self.assertEqual(self.dev("--long"), ["hours"])
         self.assertEqual((self.place / "installed").read_text().split(), ["1", "2", "long"])
 

@@ -11,6 +11,8 @@ from pathlib import Path
 
 # A lab that declares a longer timeout cannot finish in the rotating share.
 ROTATING_TIMEOUT_S = 1800
+# Tier 2 runs one in this many of its tests with sanitizers.
+SANITIZED_SHARE = 3
 NEVER_SANITIZED = {"fault", "house", "lab", "lint", "long", "measure", "seeded"}
 
 
@@ -70,9 +72,15 @@ def shuffle(names: list[str], seed: int) -> list[str]:
     return sorted(names, key=lambda name: hashlib.sha256(f"{seed} {name}".encode()).digest())
 
 
+def draw_sanitized(names: list[str], seed: int) -> list[str]:
+    """The share of the tests that this seed selects, in their order."""
+    drawn = set(shuffle(names, seed)[::SANITIZED_SHARE])
+    return [name for name in names if name in drawn]
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seed", type=int, default=0, help="shuffles the rotating labs")
+    parser.add_argument("--seed", type=int, default=0, help="shuffles the rotating labs, and draws the tests with sanitizers")
     parser.add_argument("build", choices=["build", "build-asan", "build-fuzz"])
     parser.add_argument("tier", choices=["1", "2", "rotating", "long", "all"])
     parser.add_argument("kind", choices=["lab", "compute", "other", "alone", "all"])
@@ -82,7 +90,11 @@ def main() -> None:
     names = [test.name for test in load_tests(options.build)
              if options.tier in (test.tier, "all") and options.kind in (test.kind, "all")
              and (not options.names or test.name in options.names)]
-    for name in shuffle(names, options.seed) if options.tier == "rotating" else names:
+    if options.tier == "rotating":
+        names = shuffle(names, options.seed)
+    elif (options.build, options.tier) == ("build-asan", "2") and not options.names:
+        names = draw_sanitized(names, options.seed)
+    for name in names:
         print(name)
 
 
