@@ -96,6 +96,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/entries/cs-entry-probe.c',
     'host/entries/cs-entry-role.c',
     'host/hosted/cs-hosted-checks.c',
+    'host/hosted/cs-hosted-config.c',
     'host/hosted/cs-hosted-events.c',
     'host/hosted/cs-hosted-hand-back.c',
     'host/hosted/cs-hosted-migration.c',

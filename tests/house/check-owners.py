@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Checks that one file writes each field of the engine's shared state, and that report/ writes none.
+"""Checks that one file writes each field of the engine's and the monitor's shared state, and that report/ writes none.
 
 usage: check-owners.py ROOT
 
@@ -21,9 +21,16 @@ ACCESSORS = {
     "CsGroupRun": "cs_engine_group_run" + ARGUMENTS,
     "CsResource": r"resource",
     "CsGroup": r"(?:\w+->)*group",
+    "CsHosted": r"\w+->hosted",
 }
-OWNED = {"CsResourceRun": "state/core/cs-run.h", "CsGroupRun": "state/core/cs-run.h",
-         "CsWatch": "state/core/cs-watch.h"}
+# The structs of each folder, and their headers.
+OWNED = {
+    "service/engine": {"CsResourceRun": "state/core/cs-run.h", "CsGroupRun": "state/core/cs-run.h",
+                       "CsWatch": "state/core/cs-watch.h"},
+    "service/monitor/host/hosted": {"CsHosted": "cs-hosted-private.h"},
+}
+# These are objects with rules of their own.
+SHARED = ("properties", "instance")
 COMMENT_OR_STRING = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"', re.S)
 ASSIGNMENT = re.compile(r"\s*(?:(?:[-+*/%|&^]|<<|>>)?=(?!=)|\+\+|--)")
 MUTATOR = r"g_(?:hash_table|array|ptr_array)_(?:add|append|insert|remove|replace|set|steal)\w*"
@@ -33,14 +40,14 @@ CONST_POINTER = re.compile(r"\bconst \w+ \*\w+ =[^(]*&$")
 
 def read_owners(header: Path, struct: str) -> dict[str, str]:
     """Maps each field to the name of its file, or to "" if it has none."""
-    body = header.read_text().split(f"}} {struct};")[0].rpartition("{")[2]
+    body = re.findall(rf"struct _{struct}\n{{[^{{}}]*|{{[^{{}}]*(?=}} {struct};)", header.read_text())[0]
     owners, owner = {}, ""
     for line in body.splitlines():
         if heading := re.search(r"/\* Written by (\S+) \*/", line):
             owner = heading[1]
         for field in re.findall(r"(\w+)(?:\[\w+\]| : \d+)?[,;]", line.partition("/*")[0]):
             owners[field] = owner
-    return owners
+    return {field: owner for field, owner in owners.items() if field not in SHARED}
 
 
 def find_writes(function: str, struct: str) -> Iterator[str]:
@@ -50,7 +57,7 @@ def find_writes(function: str, struct: str) -> Iterator[str]:
     pointer = "|".join([ACCESSORS[struct], *variables])
     for use in re.finditer(rf"(?<![\w>.])(?:{pointer})->(\w+)(?:\.\w+|\[[^\]]*\])*", function):
         before = function[:use.start()].rpartition(";")[2]
-        if function.startswith("->", use.end()) or use[1] == "properties":
+        if function.startswith("->", use.end()) or use[1] in SHARED:
             continue
         if ASSIGNMENT.match(function, use.end()) or WRITING_PREFIX.search(before) and not CONST_POINTER.search(before):
             yield use[1]
@@ -58,16 +65,16 @@ def find_writes(function: str, struct: str) -> Iterator[str]:
         yield "*"
 
 
-def find_violations(engine: Path) -> Iterator[str]:
-    owners = {struct: read_owners(engine / header, struct) for struct, header in OWNED.items()}
+def find_violations(folder: Path, headers: dict[str, str]) -> Iterator[str]:
+    owners = {struct: read_owners(folder / header, struct) for struct, header in headers.items()}
     for struct, fields in owners.items():
-        yield from (f"{OWNED[struct]}: {struct}.{field} has no owner" for field in fields if not fields[field])
-    for path in sorted(engine.rglob("*.[ch]")):
+        yield from (f"{headers[struct]}: {struct}.{field} has no owner" for field in fields if not fields[field])
+    for path in sorted(folder.rglob("*.[ch]")):
         is_report = path.parent.name == "report"
         for function in COMMENT_OR_STRING.sub("", path.read_text()).split("\n}\n"):
-            for struct in ACCESSORS if is_report else OWNED:
+            for struct in ACCESSORS if is_report else headers:
                 for field in find_writes(function, struct):
-                    write = f"{path.relative_to(engine)} writes {struct}.{field}"
+                    write = f"{path.relative_to(folder)} writes {struct}.{field}"
                     if is_report:
                         yield f"{write}, but report/ only reads"
                     elif (owner := owners[struct].get(field, "several files")) != path.name:
@@ -75,7 +82,8 @@ def find_violations(engine: Path) -> Iterator[str]:
 
 
 def main() -> int:
-    violations = sorted(set(find_violations(Path(sys.argv[1]) / "service/engine")))
+    violations = sorted({violation for folder, headers in OWNED.items()
+                         for violation in find_violations(Path(sys.argv[1], folder), headers)})
     print("\n".join(violations) or "each field has one writer")
     return 1 if violations else 0
 

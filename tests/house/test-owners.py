@@ -8,10 +8,12 @@ import tempfile
 import unittest
 
 CHECK = pathlib.Path(__file__).resolve().parent / "check-owners.py"
+HOSTED = "../monitor/host/hosted/"
 HEADERS = {
     "state/core/cs-run.h": "typedef struct\n{\n  /* Written by a.c */\n  Retry retry, other;\n} CsResourceRun;\n"
                            "typedef struct\n{\n  /* Written by b.c */\n  Migration migration;\n} CsGroupRun;\n",
     "state/core/cs-watch.h": "typedef struct\n{\n  /* Written by b.c */\n  GHashTable *ids;\n} CsWatch;\n",
+    HOSTED + "cs-hosted-private.h": "struct _CsHosted\n{\n  /* Written by a.c */\n  Role role;\n};\n",
 }
 PASSED = (0, "each field has one writer")
 WRITES = [
@@ -49,6 +51,11 @@ class Owners(unittest.TestCase):
             with self.subTest(code):
                 self.assertEqual(self.check("b.c", code), PASSED)
                 self.assertEqual(self.check("a.c", code), (1, "a.c writes CsGroupRun.migration, which belongs to b.c"))
+
+    def test_a_part_of_a_hosted_resource_has_one_owner(self):
+        code = "void f (CsHosted *self)\n{\n  self->role.deadline = 0;"
+        self.assertEqual(self.check(HOSTED + "a.c", code), PASSED)
+        self.assertEqual(self.check(HOSTED + "b.c", code), (1, "b.c writes CsHosted.role, which belongs to a.c"))
 
     def test_changing_a_container_is_a_write(self):
         self.assertEqual(self.check("a.c", "g_hash_table_add (self->watch->ids, id);"),

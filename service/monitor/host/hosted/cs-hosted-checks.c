@@ -130,7 +130,7 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
   checks->repeat_at = is_repeated ? 0 : checks->repeat_at;
   if (result.state != before)
     log_change (self, before, &checks->told);
-  report = cs_report_new (CS_REPORT_CHECK, cs_hosted_get_id (self), self->run);
+  report = cs_report_new (CS_REPORT_CHECK, cs_hosted_get_id (self), self->orders.run);
   report->health = g_steal_pointer (&wire);
   self->context->report (report, self->context->user_data);
 }
@@ -182,10 +182,7 @@ verify_start (CsHosted *self, gint64 now)
   g_autofree char *suspicion = NULL;
   gboolean is_certain;
 
-  g_mutex_lock (&self->lock);
-  suspicion = g_steal_pointer (&self->new_suspicion);
-  is_certain = self->is_certain;
-  g_mutex_unlock (&self->lock);
+  suspicion = cs_hosted_steal_suspicion (self, &is_certain);
   if (suspicion != NULL && is_certain)
     cs_hosted_terminate (self, CS_RESOURCE_FAILED, suspicion);
   else if (!cs_hosted_is_to_stop (self) && cluster_resource_is_cancelled (self->instance.resource))
@@ -196,7 +193,7 @@ verify_start (CsHosted *self, gint64 now)
     return FALSE;
   if (now >= self->checks->verify_due && self->call == NULL && !cs_hosted_is_to_stop (self))
     {
-      self->checks->verify_due = now + self->looks_alive_ms * G_TIME_SPAN_MILLISECOND;
+      self->checks->verify_due = now + self->config.looks_alive_ms * G_TIME_SPAN_MILLISECOND;
       cs_hosted_start_call (self, cs_entry_check, verified_cb);
     }
   return TRUE;
@@ -218,8 +215,8 @@ report_progress (CsHosted *self, gint64 now)
   if (!is_first && work == CS_LOAD_IDLE)
     return;
   if (is_first || work == CS_LOAD_DISK)
-    self->pending_deadline = now + self->pending_timeout_ms * G_TIME_SPAN_MILLISECOND;
-  self->checkpoint++;
+    cs_hosted_extend_pending (self, now);
+  cs_hosted_count_progress (self);
   message = g_strdup_printf (_ ("waiting for the application: %s"), worst->message);
   cs_hosted_report (self, CS_REPORT_CHECKPOINT, message);
 }
@@ -232,7 +229,7 @@ tick_start (CsHosted *self, gint64 now)
 
   if (!verify_start (self, now))
     return FALSE;
-  g_variant_lookup (self->config, "AwaitCheck", "b", &is_awaited);
+  g_variant_lookup (self->config.values, "AwaitCheck", "b", &is_awaited);
   if (!is_awaited)
     end_starting (self->checks);
   FOR_EACH_CHECKER (self->checks, checker)
@@ -243,7 +240,7 @@ tick_start (CsHosted *self, gint64 now)
   else if (self->call == NULL && !cs_hosted_is_to_stop (self))
     {
       self->is_awaiting_check = FALSE;
-      self->pending_deadline = 0;
+      cs_hosted_end_pending (self);
       cs_hosted_finish_start (self);
     }
   return self->checks != NULL;
@@ -257,7 +254,7 @@ follow_changes (CsHosted *self, gint64 now)
   ClusterRole role = cluster_resource_get_role (self->instance.resource);
   guint restart_count = cluster_resource_get_restart_count (self->instance.resource);
   gboolean has_restarted = restart_count != checks->restart_count && restart_count % 2 == 0;
-  gboolean is_paused = self->is_maintained || self->migration.is_unsettled || self->migration.deadline != 0
+  gboolean is_paused = self->config.is_maintained || self->migration.is_unsettled || self->migration.deadline != 0
                        || role == CLUSTER_ROLE_UNKNOWN || restart_count % 2 != 0;
 
   if (has_restarted || role != checks->role || is_paused != checks->is_paused)
@@ -266,12 +263,12 @@ follow_changes (CsHosted *self, gint64 now)
       cs_checker_reset (checker);
       checker->has_passed &= role == checks->role;
       checker->is_starting = has_restarted;
-      checker->patient_until = has_restarted ? now + self->pending_timeout_ms * G_TIME_SPAN_MILLISECOND : 0;
+      checker->patient_until = has_restarted ? now + self->config.pending_timeout_ms * G_TIME_SPAN_MILLISECOND : 0;
     }
   if (has_restarted)
     {
       checks->grace_until = now + MAX (GRACE_US, checks->told.window_ms * G_TIME_SPAN_MILLISECOND);
-      checks->grace_limit = now + self->pending_timeout_ms * G_TIME_SPAN_MILLISECOND;
+      checks->grace_limit = now + self->config.pending_timeout_ms * G_TIME_SPAN_MILLISECOND;
       checks->work = (CsProcessWork){ 0 };
     }
   checks->role = role;
@@ -340,12 +337,14 @@ begin_call (CsHosted *self,
             gpointer user_data,
             gboolean is_urgent)
 {
+  CsCall *call;
+
   if (self->call != NULL || cs_hosted_is_to_stop (self))
     return FALSE;
-  self->call = cs_hosted_new_call (self, run, done);
-  self->call->user_data = user_data;
-  self->call->rank = is_urgent ? CS_RANK_URGENT : CS_RANK_PATIENT;
-  cs_call_pool_run (self->context->calls, self->call);
+  call = cs_hosted_new_call (self, run, done);
+  call->user_data = user_data;
+  call->rank = is_urgent ? CS_RANK_URGENT : CS_RANK_PATIENT;
+  cs_hosted_run_call (self, call, FALSE);
   return TRUE;
 }
 
@@ -388,8 +387,9 @@ set_spec (CsHosted *self, guint index, CsHealthSpec *spec)
 void
 cs_hosted_checks_configure (CsHosted *self)
 {
-  set_spec (self, HEALTH_CHECK, cs_health_spec_new (&self->instance, self->config));
-  set_spec (self, CHECK_COMMAND, cs_health_spec_new_for_module (&self->instance, self->config, self->is_alive_ms));
+  set_spec (self, HEALTH_CHECK, cs_health_spec_new (&self->instance, self->config.values));
+  set_spec (self, CHECK_COMMAND,
+            cs_health_spec_new_for_module (&self->instance, self->config.values, self->config.is_alive_ms));
   cs_hosted_checks_wake (self);
 }
 
@@ -405,14 +405,14 @@ cs_hosted_checks_begin (CsHosted *self)
     ensure_checks (self)->settled = now + SETTLE_US;
   if (self->checks == NULL)
     return FALSE;
-  g_variant_lookup (self->config, "Resume", "b", &is_resumed);
+  g_variant_lookup (self->config.values, "Resume", "b", &is_resumed);
   FOR_EACH_CHECKER (self->checks, checker)
   checker->is_starting = !is_resumed && acts (self, checker);
-  self->checks->verify_due = now + self->looks_alive_ms * G_TIME_SPAN_MILLISECOND;
+  self->checks->verify_due = now + self->config.looks_alive_ms * G_TIME_SPAN_MILLISECOND;
   self->is_awaiting_check = is_starting (self->checks);
   if (self->is_awaiting_check)
     {
-      self->pending_deadline = now + self->pending_timeout_ms * G_TIME_SPAN_MILLISECOND;
+      cs_hosted_extend_pending (self, now);
       cs_hosted_wake_at (self, now);
     }
   else
@@ -471,7 +471,7 @@ cs_hosted_checks_time_out (CsHosted *self)
   const CsChecker *worst = find_worst (self);
   g_autofree char *message = g_strdup_printf (
     _ ("the start timed out: the health check did not pass within %u ms (PendingTimeoutMs): %s"),
-    self->pending_timeout_ms, worst != NULL && worst->message != NULL ? worst->message : _ ("no answer"));
+    self->config.pending_timeout_ms, worst != NULL && worst->message != NULL ? worst->message : _ ("no answer"));
 
   tell (self, g_get_monotonic_time (), TRUE);
   cs_hosted_terminate (self, CS_RESOURCE_FAILED, message);

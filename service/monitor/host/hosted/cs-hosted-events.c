@@ -34,11 +34,11 @@ cs_hosted_drop_sources (CsHosted *self)
 {
   g_autoptr(GPtrArray) sources = NULL;
 
-  g_mutex_lock (&self->lock);
-  sources = self->sources;
-  self->sources = g_ptr_array_new ();
-  self->has_source = FALSE;
-  g_mutex_unlock (&self->lock);
+  g_mutex_lock (&self->events.lock);
+  sources = self->events.sources;
+  self->events.sources = g_ptr_array_new ();
+  self->events.has_source = FALSE;
+  g_mutex_unlock (&self->events.lock);
   for (guint i = 0; i < sources->len; i++)
     {
       g_source_destroy (g_ptr_array_index (sources, i));
@@ -55,14 +55,75 @@ cs_hosted_drop_sources (CsHosted *self)
 void
 cs_hosted_forget_events (CsHosted *self)
 {
-  g_mutex_lock (&self->lock);
-  self->new_checkpoint = 0;
-  self->is_completed = FALSE;
-  self->is_certain = FALSE;
-  g_clear_error (&self->completion_error);
-  g_clear_pointer (&self->new_suspicion, g_free);
-  g_clear_pointer (&self->progress, g_free);
-  g_mutex_unlock (&self->lock);
+  g_mutex_lock (&self->events.lock);
+  self->events.new_checkpoint = 0;
+  self->events.is_completed = FALSE;
+  self->events.is_certain = FALSE;
+  g_clear_error (&self->events.completion_error);
+  g_clear_pointer (&self->events.new_suspicion, g_free);
+  g_clear_pointer (&self->events.progress, g_free);
+  g_mutex_unlock (&self->events.lock);
+}
+
+/* Also forgets what the module has published. */
+void
+cs_hosted_reset_events (CsHosted *self)
+{
+  self->events.checkpoint = 0;
+  g_clear_pointer (&self->events.status, g_tree_unref);
+  cluster_resource_clear_health (self->instance.resource);
+  cs_hosted_forget_events (self);
+}
+
+void
+cs_hosted_init_events (CsHosted *self)
+{
+  self->events.sources = g_ptr_array_new ();
+  g_mutex_init (&self->events.lock);
+}
+
+void
+cs_hosted_clear_events (CsHosted *self)
+{
+  cs_hosted_forget_events (self);
+  g_clear_pointer (&self->events.status, g_tree_unref);
+  g_ptr_array_unref (self->events.sources);
+  g_mutex_clear (&self->events.lock);
+}
+
+/* A call begins whose checkpoints count from 1. */
+void
+cs_hosted_reset_progress (CsHosted *self)
+{
+  g_mutex_lock (&self->events.lock);
+  self->events.checkpoint = self->events.new_checkpoint = 0;
+  g_mutex_unlock (&self->events.lock);
+}
+
+/* Counts progress that the monitor has observed itself. */
+void
+cs_hosted_count_progress (CsHosted *self)
+{
+  self->events.checkpoint++;
+}
+
+/* Returns: (nullable): the message of the module's last checkpoint */
+char *
+cs_hosted_dup_progress (CsHosted *self)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->events.lock);
+
+  return g_strdup (self->events.progress);
+}
+
+/* Returns: (nullable): the failure that the module has signaled since the last call */
+char *
+cs_hosted_steal_suspicion (CsHosted *self, gboolean *is_certain)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->events.lock);
+
+  *is_certain = self->events.is_certain;
+  return g_steal_pointer (&self->events.new_suspicion);
 }
 
 /* A terminate that reports progress does not hang. A failed resource is shown as stopping meanwhile. */
@@ -70,16 +131,16 @@ static void
 take_terminate_progress (CsHosted *self,
                          guint     checkpoint)
 {
-  gboolean is_first = self->checkpoint == 0;
+  gboolean is_first = self->events.checkpoint == 0;
 
-  self->checkpoint = checkpoint;
-  if (self->terminate_call != NULL)
-    cs_call_touch (self->terminate_call);
+  self->events.checkpoint = checkpoint;
+  if (self->termination.call != NULL)
+    cs_call_touch (self->termination.call);
   if (self->call != NULL && self->is_operation)
     cs_call_touch (self->call);
   if (is_first && self->state == CS_RESOURCE_FAILED)
     {
-      CsReport *report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->run);
+      CsReport *report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->orders.run);
 
       report->state = CS_RESOURCE_OFFLINE_PENDING;
       report->message = g_strdup (self->message);
@@ -93,27 +154,22 @@ take_progress (CsHosted *self,
 {
   gint64 now = g_get_monotonic_time ();
 
-  if (self->is_terminating && checkpoint > self->checkpoint)
+  if (self->termination.is_active && checkpoint > self->events.checkpoint)
     take_terminate_progress (self, checkpoint);
-  if (self->role_deadline != 0 && checkpoint > self->checkpoint)
+  if (self->role.deadline != 0 && checkpoint > self->events.checkpoint)
     {
-      self->checkpoint = checkpoint;
-      self->role_deadline = now + (gint64) self->pending_timeout_ms * 1000;
-      cs_call_touch (self->call);
+      self->events.checkpoint = checkpoint;
+      cs_hosted_take_role_progress (self, now);
     }
-  if (self->migration.deadline != 0 && checkpoint > self->checkpoint)
+  if (self->migration.deadline != 0 && checkpoint > self->events.checkpoint)
     {
-      self->checkpoint = checkpoint;
+      self->events.checkpoint = checkpoint;
       cs_hosted_take_migration_progress (self, now);
     }
-  if (self->pending_deadline == 0 || checkpoint <= self->checkpoint)
+  if (self->watch.pending_deadline == 0 || checkpoint <= self->events.checkpoint)
     return;
-  self->checkpoint = checkpoint;
-  self->pending_deadline = now + (gint64) self->pending_timeout_ms * 1000;
-  self->is_checkpoint_due = TRUE;
-  if (self->call != NULL)
-    cs_call_touch (self->call);
-  cs_hosted_wake_at (self, now);
+  self->events.checkpoint = checkpoint;
+  cs_hosted_take_pending_progress (self, now);
 }
 
 static void
@@ -125,22 +181,31 @@ take_suspicion (CsHosted *self)
   if (self->is_awaiting_check)
     cs_hosted_checks_wake (self);
   /* One that came while the resource was still starting is looked at when it has come online. */
-  if (self->state != CS_RESOURCE_ONLINE || self->is_terminating || self->migration.is_unsettled)
+  if (self->state != CS_RESOURCE_ONLINE || self->termination.is_active || self->migration.is_unsettled)
     return;
-  g_mutex_lock (&self->lock);
-  suspicion = g_steal_pointer (&self->new_suspicion);
-  is_certain = self->is_certain;
-  g_mutex_unlock (&self->lock);
+  suspicion = cs_hosted_steal_suspicion (self, &is_certain);
   if (suspicion == NULL)
     return;
-  if (is_certain && self->next == NULL && !self->is_closing)
+  if (is_certain && self->orders.next == NULL && !self->orders.is_closing)
     {
       cs_hosted_fail (self, suspicion);
       return;
     }
-  if (self->suspicion == NULL)
-    self->suspicion = g_steal_pointer (&suspicion);
+  cs_hosted_suspect (self);
   cs_hosted_advance (self);
+}
+
+/* Ends the pending operation if the module has completed it. */
+void
+cs_hosted_take_completion (CsHosted *self)
+{
+  gboolean is_completed;
+
+  g_mutex_lock (&self->events.lock);
+  is_completed = self->events.is_completed;
+  g_mutex_unlock (&self->events.lock);
+  if (is_completed && self->is_waiting && !self->termination.is_active)
+    cs_hosted_finish (self, self->events.completion, self->events.completion_error);
 }
 
 static gboolean
@@ -148,16 +213,13 @@ events_cb (gpointer user_data)
 {
   CsHosted *self = user_data;
   guint checkpoint;
-  gboolean is_completed;
 
-  g_mutex_lock (&self->lock);
-  self->is_told = FALSE;
-  checkpoint = self->new_checkpoint;
-  is_completed = self->is_completed;
-  g_mutex_unlock (&self->lock);
+  g_mutex_lock (&self->events.lock);
+  self->events.is_told = FALSE;
+  checkpoint = self->events.new_checkpoint;
+  g_mutex_unlock (&self->events.lock);
   take_progress (self, checkpoint);
-  if (is_completed && self->is_waiting && !self->is_terminating)
-    cs_hosted_finish (self, self->completion, self->completion_error);
+  cs_hosted_take_completion (self);
   take_suspicion (self);
   return G_SOURCE_REMOVE;
 }
@@ -172,9 +234,9 @@ unref_hosted (gpointer data)
 static void
 tell_main_loop (CsHosted *self)
 {
-  if (self->is_told)
+  if (self->events.is_told)
     return;
-  self->is_told = TRUE;
+  self->events.is_told = TRUE;
   g_idle_add_full (G_PRIORITY_DEFAULT, events_cb, cs_hosted_ref (self), unref_hosted);
 }
 
@@ -196,15 +258,15 @@ host_report (ClusterResource *resource,
 {
   CsHosted *self = resource->host_data;
 
-  g_mutex_lock (&self->lock);
-  if (checkpoint > self->new_checkpoint)
+  g_mutex_lock (&self->events.lock);
+  if (checkpoint > self->events.new_checkpoint)
     {
-      self->new_checkpoint = checkpoint;
-      g_free (self->progress);
-      self->progress = g_strdup (message);
+      self->events.new_checkpoint = checkpoint;
+      g_free (self->events.progress);
+      self->events.progress = g_strdup (message);
       tell_main_loop (self);
     }
-  g_mutex_unlock (&self->lock);
+  g_mutex_unlock (&self->events.lock);
   return !cluster_resource_is_cancelled (resource);
 }
 
@@ -215,19 +277,19 @@ host_complete (ClusterResource       *resource,
 {
   CsHosted *self = resource->host_data;
 
-  g_mutex_lock (&self->lock);
-  if (!self->is_completed)
+  g_mutex_lock (&self->events.lock);
+  if (!self->events.is_completed)
     {
-      self->is_completed = TRUE;
-      self->completion = result;
+      self->events.is_completed = TRUE;
+      self->events.completion = result;
       if (result == CLUSTER_RESOURCE_PENDING || result > CLUSTER_RESOURCE_NOT_ON_ANY_NODE)
-        self->completion = CLUSTER_RESOURCE_FAILED;
-      if (self->completion != CLUSTER_RESOURCE_DONE)
-        self->completion_error = error != NULL ? g_error_copy (error)
+        self->events.completion = CLUSTER_RESOURCE_FAILED;
+      if (self->events.completion != CLUSTER_RESOURCE_DONE)
+        self->events.completion_error = error != NULL ? g_error_copy (error)
                                                : g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module completed with result %d without an error message"), (int) result);
       tell_main_loop (self);
     }
-  g_mutex_unlock (&self->lock);
+  g_mutex_unlock (&self->events.lock);
 }
 
 static void
@@ -236,10 +298,10 @@ host_add_source (ClusterResource *resource,
 {
   CsHosted *self = resource->host_data;
 
-  g_mutex_lock (&self->lock);
-  g_ptr_array_add (self->sources, g_source_ref (source));
-  self->has_source = TRUE;
-  g_mutex_unlock (&self->lock);
+  g_mutex_lock (&self->events.lock);
+  g_ptr_array_add (self->events.sources, g_source_ref (source));
+  self->events.has_source = TRUE;
+  g_mutex_unlock (&self->events.lock);
   cluster_process_source_attach (source);
 }
 
@@ -250,15 +312,15 @@ host_suspect (ClusterResource *resource,
 {
   CsHosted *self = resource->host_data;
 
-  g_mutex_lock (&self->lock);
-  if (self->new_suspicion == NULL || (certain && !self->is_certain))
+  g_mutex_lock (&self->events.lock);
+  if (self->events.new_suspicion == NULL || (certain && !self->events.is_certain))
     {
-      g_free (self->new_suspicion);
-      self->new_suspicion = g_strdup (message);
-      self->is_certain = certain;
+      g_free (self->events.new_suspicion);
+      self->events.new_suspicion = g_strdup (message);
+      self->events.is_certain = certain;
     }
   tell_main_loop (self);
-  g_mutex_unlock (&self->lock);
+  g_mutex_unlock (&self->events.lock);
 }
 
 static void
@@ -303,10 +365,10 @@ cs_hosted_dup_status (CsHosted *self)
 {
   GString *text;
 
-  if (self->status == NULL || g_tree_nnodes (self->status) == 0)
+  if (self->events.status == NULL || g_tree_nnodes (self->events.status) == 0)
     return NULL;
   text = g_string_new (NULL);
-  g_tree_foreach (self->status, append_status, text);
+  g_tree_foreach (self->events.status, append_status, text);
   return g_string_free (text, FALSE);
 }
 
@@ -318,19 +380,18 @@ take_status (CsHosted   *self,
 {
   g_autofree char *text = NULL;
 
-  if (self->status == NULL)
-    self->status = g_tree_new_full (compare_names, NULL, g_free, g_free);
+  if (self->events.status == NULL)
+    self->events.status = g_tree_new_full (compare_names, NULL, g_free, g_free);
   if (value == NULL)
-    g_tree_remove (self->status, name);
+    g_tree_remove (self->events.status, name);
   else
-    g_tree_insert (self->status, g_strdup (name),
+    g_tree_insert (self->events.status, g_strdup (name),
                    g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_dup_string (value, NULL) : g_variant_print (value, FALSE));
   text = cs_hosted_dup_status (self);
-  if (self->state != CS_RESOURCE_ONLINE || self->is_terminating || g_strcmp0 (text, self->message) == 0)
+  if (self->state != CS_RESOURCE_ONLINE || self->termination.is_active || g_strcmp0 (text, self->message) == 0)
     return;
   cs_hosted_report (self, CS_REPORT_CHECKPOINT, text);
-  g_free (self->message);
-  self->message = g_steal_pointer (&text);
+  cs_hosted_enter_quietly (self, CS_RESOURCE_ONLINE, text);
 }
 
 static gboolean
@@ -391,10 +452,10 @@ health_cb (gpointer user_data)
 {
   CsHosted *self = user_data;
 
-  g_atomic_int_set (&self->is_health_due, FALSE);
+  g_atomic_int_set (&self->events.is_health_due, FALSE);
   if (self->state == CS_RESOURCE_ONLINE || self->state == CS_RESOURCE_ONLINE_PENDING)
     {
-      CsReport *report = cs_report_new (CS_REPORT_HEALTH, self->instance.resource->id, self->run);
+      CsReport *report = cs_report_new (CS_REPORT_HEALTH, self->instance.resource->id, self->orders.run);
 
       report->health = cluster_resource_dup_health (self->instance.resource);
       self->context->report (report, self->context->user_data);
@@ -409,7 +470,7 @@ cs_hosted_report_health (ClusterResource *resource)
 {
   CsHosted *self = resource->host_data;
 
-  if (g_atomic_int_compare_and_exchange (&self->is_health_due, FALSE, TRUE))
+  if (g_atomic_int_compare_and_exchange (&self->events.is_health_due, FALSE, TRUE))
     g_timeout_add (HEALTH_GATHER_MS, health_cb, cs_hosted_ref (self));
 }
 

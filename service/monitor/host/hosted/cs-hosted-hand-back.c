@@ -18,7 +18,7 @@ cs_hosted_admit_hand_back (CsHosted *self, CsCall *control)
       || !g_str_equal (control->verb, CLUSTER_HAND_BACK_VERB))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                  _ ("the resource is not online on this node"));
-  else if (!self->is_maintained && !cluster_hand_back_has (control->input, "plan"))
+  else if (!self->config.is_maintained && !cluster_hand_back_has (control->input, "plan"))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
                  _ ("the resource is not in maintenance mode"));
   else

@@ -46,18 +46,16 @@ get_known_copy (CsHosted *self)
 static void
 start_call (CsHosted *self, void (*run) (CsCall *call), GVariant *config)
 {
-  self->migration.deadline = g_get_monotonic_time () + (gint64) self->pending_timeout_ms * 1000;
+  CsCall *call = cs_hosted_new_call (self, run, returned_cb);
+
+  self->migration.deadline = g_get_monotonic_time () + (gint64) self->config.pending_timeout_ms * 1000;
   self->migration.is_unsettled = TRUE;
-  g_mutex_lock (&self->lock);
-  self->checkpoint = self->new_checkpoint = 0;
-  g_mutex_unlock (&self->lock);
+  cs_hosted_reset_progress (self);
   g_atomic_int_set (&self->instance.resource->migration_percent, 0);
   g_cancellable_reset (self->instance.resource->cancellable);
-  self->call = cs_hosted_new_call (self, run, returned_cb);
-  self->call->input = g_variant_ref (config);
-  self->is_operation = TRUE;
+  call->input = g_variant_ref (config);
   cs_hosted_wake_at (self, self->migration.deadline);
-  cs_call_pool_run (self->context->calls, self->call);
+  cs_hosted_run_call (self, call, TRUE);
 }
 
 static void
@@ -71,8 +69,7 @@ take_copy (CsHosted *self, CsCopyState copy)
       /* A check replaces the failures that the module signaled during the migration. */
       self->migration.is_unsettled = FALSE;
       cs_hosted_forget_events (self);
-      if (self->suspicion == NULL)
-        self->suspicion = g_strdup (_ ("a live migration has ended"));
+      cs_hosted_suspect (self);
     }
 }
 
@@ -87,10 +84,10 @@ finish (CsHosted *self, const CsCall *call)
     copy = CS_COPY_DEPARTED;
   if (call->run == cs_entry_migrate_prepare && call->error != NULL)
     copy = CS_COPY_ABSENT;
-  has_succeeded =
-    copy == CS_COPY_DEPARTED || (call->run == cs_entry_migrate_prepare && call->error == NULL && !self->is_terminating);
+  has_succeeded = copy == CS_COPY_DEPARTED
+                  || (call->run == cs_entry_migrate_prepare && call->error == NULL && !self->termination.is_active);
   self->migration.has_departed = copy == CS_COPY_DEPARTED;
-  if (self->is_terminating)
+  if (self->termination.is_active)
     copy = get_known_copy (self);
   else
     take_copy (self, copy);
@@ -108,7 +105,7 @@ returned_cb (CsCall *call, gpointer user_data)
   self->migration.is_progress_due = FALSE;
   if (call->error != NULL && self->migration.problem == NULL)
     self->migration.problem = g_strdup (call->error->message);
-  if (call->run == cs_entry_migrate_to && call->error != NULL && !self->is_terminating)
+  if (call->run == cs_entry_migrate_to && call->error != NULL && !self->termination.is_active)
     start_call (self, cs_entry_migrate_settle, call->input);
   else
     finish (self, call);
@@ -121,11 +118,11 @@ find_changed_property (CsHosted *self, GVariant *config)
 {
   g_autoptr (GVariant) wanted = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
 
-  if (wanted == NULL || self->started == NULL)
+  if (wanted == NULL || self->config.started == NULL)
     return NULL;
   for (const ClusterPropertySpec *spec = self->instance.table->properties; spec != NULL && spec->name != NULL; spec++)
     {
-      g_autoptr (GVariant) before = g_variant_lookup_value (self->started, spec->name, NULL);
+      g_autoptr (GVariant) before = g_variant_lookup_value (self->config.started, spec->name, NULL);
       g_autoptr (GVariant) after = g_variant_lookup_value (wanted, spec->name, NULL);
 
       if ((spec->flags & CLUSTER_PROPERTY_RESTART) != 0 && before != NULL
@@ -211,7 +208,7 @@ cs_hosted_cancel_migration (CsHosted *self)
 void
 cs_hosted_give_migration_order (CsHosted *self, CsOrder *order)
 {
-  if (self->is_closing || order->config == NULL)
+  if (self->orders.is_closing || order->config == NULL)
     {
       answer (self, order, CS_COPY_UNKNOWN, _ ("the resource is being stopped"));
       return;
@@ -233,11 +230,25 @@ cs_hosted_forget_migration_orders (CsHosted *self)
   self->migration.progress_told = 0;
 }
 
+/* A stop or a termination ends any copy that a migration has left here. */
+void
+cs_hosted_settle_migration (CsHosted *self)
+{
+  self->migration.is_unsettled = FALSE;
+}
+
+/* A start begins, so the outcome of the last migration no longer holds. */
+void
+cs_hosted_forget_migration (CsHosted *self)
+{
+  self->migration.is_unsettled = self->migration.has_departed = FALSE;
+}
+
 /* The module has reported a higher checkpoint during a migration call. */
 void
 cs_hosted_take_migration_progress (CsHosted *self, gint64 now)
 {
-  self->migration.deadline = now + (gint64) self->pending_timeout_ms * 1000;
+  self->migration.deadline = now + (gint64) self->config.pending_timeout_ms * 1000;
   self->migration.is_progress_due |= self->call->run == cs_entry_migrate_to;
   cs_call_touch (self->call);
   cs_hosted_wake_at (self, self->migration.progress_told + PROGRESS_INTERVAL_US);
@@ -248,11 +259,8 @@ report_progress (CsHosted *self)
 {
   CsReport *report = cs_report_new (CS_REPORT_MIGRATION_PROGRESS, self->instance.resource->id,
                                     self->migration.order != NULL ? self->migration.order->run : 0);
-  g_autofree char *progress = NULL;
+  g_autofree char *progress = cs_hosted_dup_progress (self);
 
-  g_mutex_lock (&self->lock);
-  progress = g_strdup (self->progress);
-  g_mutex_unlock (&self->lock);
   report->state = self->state;
   report->checkpoint = (guint) g_atomic_int_get (&self->instance.resource->migration_percent);
   report->message = cs_hosted_secrets_scrub (self->secrets, progress);
@@ -273,7 +281,8 @@ cs_hosted_tick_migration (CsHosted *self, gint64 now)
     }
   if (self->migration.deadline != 0 && now >= self->migration.deadline)
     {
-      g_autofree char *why = g_strdup_printf (_ ("no progress for %u ms (PendingTimeoutMs)"), self->pending_timeout_ms);
+      g_autofree char *why =
+        g_strdup_printf (_ ("no progress for %u ms (PendingTimeoutMs)"), self->config.pending_timeout_ms);
 
       cancel_call (self, why);
     }
@@ -285,18 +294,18 @@ cs_hosted_tick_migration (CsHosted *self, gint64 now)
 void
 cs_hosted_begin_resume (CsHosted *self, GVariant *config)
 {
-  self->state = CS_RESOURCE_ONLINE_PENDING;
+  CsCall *call;
+
   cs_hosted_unwatch (self);
   cs_hosted_drop_sources (self);
-  cs_hosted_begin_pending (self);
+  cs_hosted_begin_pending (self, CS_RESOURCE_ONLINE_PENDING);
   if (self->instance.table->migrate_from == NULL)
     {
       cs_hosted_terminate (self, CS_RESOURCE_FAILED,
                            _ ("the resource's module on this node does not support live migration"));
       return;
     }
-  self->call = cs_hosted_new_call (self, cs_entry_migrate_from, cs_hosted_operated);
-  self->call->input = g_variant_ref (config);
-  self->is_operation = TRUE;
-  cs_call_pool_run (self->context->calls, self->call);
+  call = cs_hosted_new_call (self, cs_entry_migrate_from, cs_hosted_operated);
+  call->input = g_variant_ref (config);
+  cs_hosted_run_call (self, call, TRUE);
 }

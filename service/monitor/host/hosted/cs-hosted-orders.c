@@ -12,32 +12,11 @@
 #include "cs-monitor-wire.h"
 
 static gboolean
-is_stopped (CsHosted *self)
-{
-  return self->state == CS_RESOURCE_OFFLINE || self->state == CS_RESOURCE_FAILED;
-}
-
-static gboolean
 has_flag (const CsOrder *order, const char *key)
 {
   gboolean is_set;
 
   return order->config != NULL && g_variant_lookup (order->config, key, "b", &is_set) && is_set;
-}
-
-static const char *
-find_missing_property (CsHosted *self)
-{
-  for (const ClusterPropertySpec *spec = self->instance.table->properties; spec != NULL && spec->name != NULL; spec++)
-    {
-      g_autoptr(GVariant) value = cluster_resource_get_property (self->instance.resource, spec->name);
-
-      if ((spec->flags & CLUSTER_PROPERTY_REQUIRED) == 0)
-        continue;
-      if (value == NULL || (g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) && g_variant_get_string (value, NULL)[0] == '\0'))
-        return spec->name;
-    }
-  return NULL;
 }
 
 /* The module is handed the names it was opened with; when they have changed it is opened anew. */
@@ -51,33 +30,14 @@ has_new_names (CsHosted *self,
          || !g_str_equal (resource->node_name, cs_hosted_get_text (config, "Node"));
 }
 
-static void
-set_config (CsHosted *self,
-            GVariant *config)
-{
-  if (config == NULL)
-    return;
-  g_variant_ref (config);
-  g_clear_pointer (&self->config, g_variant_unref);
-  self->config = config;
-}
-
 /* Of a start, or of the end of what another monitor has left. */
 void
 cs_hosted_take_config (CsHosted *self,
                        GVariant *config)
 {
-  set_config (self, config);
-  if (config != NULL && is_stopped (self))
-    {
-      g_clear_pointer (&self->instance.resource->mount_points, g_strfreev);
-      g_variant_lookup (config, "GroupMounts", "^as", &self->instance.resource->mount_points);
-      g_clear_pointer (&self->started, g_variant_unref);
-      self->started = g_variant_lookup_value (config, "Started", G_VARIANT_TYPE_VARDICT);
-      g_atomic_int_set (&self->instance.resource->was_started, self->started != NULL);
-      if (self->started == NULL)
-        self->started = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
-    }
+  cs_hosted_set_config (self, config);
+  if (config != NULL && cs_hosted_is_stopped (self))
+    cs_hosted_note_start_config (self);
   cs_hosted_apply_config (self);
 }
 
@@ -88,7 +48,7 @@ reopened_cb (CsCall   *call,
   CsHosted *self = user_data;
   ClusterResource *old = self->instance.resource;
 
-  set_config (self, self->next != NULL ? self->next->config : NULL);
+  cs_hosted_set_config (self, self->orders.next != NULL ? self->orders.next->config : NULL);
   self->instance.resource = cs_hosted_new_resource (self, old->id);
   g_clear_pointer (&self->instance.handed_back, g_variant_unref);
   cluster_process_forget (old);
@@ -97,18 +57,18 @@ reopened_cb (CsCall   *call,
   cs_hosted_unref (self);
 }
 
-/* Returns: (nullable): why the resource cannot start; the verdict is then set */
+/* Returns: (nullable): why the resource cannot start; @verdict is then set */
 static char *
-find_start_problem (CsHosted *self)
+find_start_problem (CsHosted *self, CsVerdict *verdict)
 {
-  const char *missing = cs_hosted_secrets_get_problem (self->secrets, &self->verdict);
+  const char *missing = cs_hosted_secrets_get_problem (self->secrets, verdict);
 
   if (missing != NULL)
     return g_strdup (missing);
-  missing = find_missing_property (self);
+  missing = cs_hosted_find_missing_property (self);
   if (missing == NULL)
     return NULL;
-  self->verdict = CS_VERDICT_NOT_ON_ANY_NODE;
+  *verdict = CS_VERDICT_NOT_ON_ANY_NODE;
   return g_strdup_printf (_("property '%s' must be set before the resource can come online"), missing);
 }
 
@@ -119,10 +79,11 @@ begin_online (CsHosted *self,
   G_GNUC_UNUSED g_autoptr(CsOrder) owned = order;
   g_autofree char *problem = NULL;
   gboolean is_resume = has_flag (order, "Resume");
+  CsVerdict verdict = CS_VERDICT_NONE;
   guint priority;
 
-  self->run = order->run;
-  self->start_rank = cs_order_lookup_priority (order, &priority) ? CS_RANK_START + priority : CS_RANK_URGENT;
+  self->orders.run = order->run;
+  self->orders.start_rank = cs_order_lookup_priority (order, &priority) ? CS_RANK_START + priority : CS_RANK_URGENT;
   cs_hosted_take_config (self, order->config);
   if (self->state == CS_RESOURCE_ONLINE && !(is_resume && self->migration.is_unsettled))
     {
@@ -130,29 +91,28 @@ begin_online (CsHosted *self,
       cs_hosted_advance (self);
       return;
     }
-  self->migration.is_unsettled = self->migration.has_departed = FALSE;
+  cs_hosted_forget_migration (self);
   if (is_resume)
     {
       cs_hosted_begin_resume (self, order->config);
       return;
     }
-  problem = find_start_problem (self);
+  problem = find_start_problem (self, &verdict);
   if (problem != NULL && self->instance.found == NULL)
     {
-      cs_hosted_enter (self, CS_RESOURCE_FAILED, problem);
+      cs_hosted_refuse_start (self, verdict, problem);
       cs_hosted_advance (self);
       return;
     }
   /* A copy that cannot be adopted must be terminated before the failure is reported. */
   g_free (self->instance.refusal);
   self->instance.refusal = g_steal_pointer (&problem);
-  self->instance.refusal_result = self->verdict == CS_VERDICT_NOT_ON_ANY_NODE ? CLUSTER_RESOURCE_NOT_ON_ANY_NODE
-                                  : self->verdict == CS_VERDICT_NOT_ON_THIS_NODE ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
+  self->instance.refusal_result = verdict == CS_VERDICT_NOT_ON_ANY_NODE ? CLUSTER_RESOURCE_NOT_ON_ANY_NODE
+                                  : verdict == CS_VERDICT_NOT_ON_THIS_NODE ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
   g_atomic_int_set (&self->instance.resource->was_recently_online, has_flag (order, "RecentlyOnline"));
   g_atomic_int_set (&self->instance.resource->may_overlap, has_flag (order, "MayOverlap"));
   g_atomic_int_set (&self->instance.resource->is_first_start, has_flag (order, "FirstStart"));
-  self->state = CS_RESOURCE_ONLINE_PENDING;
-  cs_hosted_begin_pending (self);
+  cs_hosted_begin_pending (self, CS_RESOURCE_ONLINE_PENDING);
   cs_hosted_start_call (self, cs_entry_online, cs_hosted_operated);
 }
 
@@ -162,21 +122,20 @@ begin_offline (CsHosted *self,
 {
   g_autoptr(CsOrder) owned = order;
 
-  self->run = owned->run;
+  self->orders.run = owned->run;
   if (self->instance.found != NULL)
     cs_hosted_take_config (self, owned->config);
-  else if (is_stopped (self))
+  else if (cs_hosted_is_stopped (self))
     {
       cs_hosted_enter (self, CS_RESOURCE_OFFLINE, NULL);
       cs_hosted_advance (self);
       return;
     }
-  self->state = CS_RESOURCE_OFFLINE_PENDING;
-  self->migration.is_unsettled = FALSE;
+  cs_hosted_settle_migration (self);
   cs_hosted_unwatch (self);
+  cs_hosted_begin_pending (self, CS_RESOURCE_OFFLINE_PENDING);
   cs_hosted_fail_role_orders (self, NULL);
   cs_hosted_take_clone (self, owned->config);
-  cs_hosted_begin_pending (self);
   cs_hosted_start_call (self, cs_entry_offline, cs_hosted_operated);
 }
 
@@ -184,16 +143,16 @@ begin_offline (CsHosted *self,
 static void
 begin_next (CsHosted *self)
 {
-  CsOrder *order = self->next;
+  CsOrder *order = self->orders.next;
 
   if (self->state != CS_RESOURCE_ONLINE && order->config != NULL && (has_new_names (self, order->config) || self->instance.handed_back != NULL))
     {
       cs_hosted_start_call (self, cs_entry_close, reopened_cb);
       return;
     }
-  self->next = NULL;
+  self->orders.next = NULL;
   g_clear_pointer (&self->instance.found, g_variant_unref);
-  if (is_stopped (self) && has_flag (order, "Found"))
+  if (cs_hosted_is_stopped (self) && has_flag (order, "Found"))
     self->instance.found = g_variant_ref (order->config);
   if (order->kind == CS_ORDER_ONLINE)
     begin_online (self, order);
@@ -207,7 +166,7 @@ closed_cb (CsCall   *call,
 {
   CsHosted *self = user_data;
 
-  self->call = NULL;
+  cs_hosted_release_call (self);
   self->context->closed (self, self->context->user_data);
   cs_hosted_unref (self);
 }
@@ -248,9 +207,9 @@ controlled_cb (CsCall   *call,
   wait->answer (call, wait->user_data);
   cs_hosted_call_ended (self);
   /* clusterd sends no close for a resource that was only probed. */
-  if (call->run == cs_entry_probe && self->run == 0 && cs_hosted_is_idle (self) && !self->is_closing && !g_atomic_int_get (&self->instance.is_open))
+  if (call->run == cs_entry_probe && self->orders.run == 0 && cs_hosted_is_idle (self) && !self->orders.is_closing && !g_atomic_int_get (&self->instance.is_open))
     {
-      self->is_closing = TRUE;
+      self->orders.is_closing = TRUE;
       self->context->closed (self, self->context->user_data);
     }
   cs_hosted_unref (self);
@@ -263,7 +222,6 @@ start_control (CsHosted *self,
 {
   ControlWait *wait = control->user_data;
 
-  self->call = control;
   wait->began_us = g_get_real_time ();
   /* Whoever asked has given up: the module is not bothered. */
   if (g_get_monotonic_time () >= wait->deadline)
@@ -271,26 +229,20 @@ start_control (CsHosted *self,
   else if (self->state != CS_RESOURCE_ONLINE && control->table->arbitrate != NULL && g_str_equal (control->verb, "arbitrate"))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                  _("'arbitrate' could take the device away from its owner; send it to the node where the resource is online"));
-  else if (control->run == cs_entry_probe && !is_stopped (self) && g_variant_lookup (control->input, "Routine", "b", NULL))
+  else if (control->run == cs_entry_probe && !cs_hosted_is_stopped (self) && g_variant_lookup (control->input, "Routine", "b", NULL))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("the resource has started on this node"));
   else if (g_str_equal (control->verb, CLUSTER_HAND_BACK_VERB) || (self->instance.handed_back != NULL && control->run != cs_entry_probe))
     cs_hosted_admit_hand_back (self, control);
   else if (self->state != CS_RESOURCE_ONLINE && g_str_equal (control->verb, "reload"))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("the resource is not online on this node"));
-  else if (control->run == cs_entry_probe && !is_stopped (self))
+  else if (control->run == cs_entry_probe && !cs_hosted_is_stopped (self))
     control->run = g_variant_lookup (control->input, "HealthCheck", "b", NULL) ? cs_entry_probe_health : cs_entry_probe_online;
-  else if (is_stopped (self)) /* a termination has left it cancelled */
+  else if (cs_hosted_is_stopped (self)) /* a termination has left it cancelled */
     cluster_resource_renew_cancellable (self->instance.resource);
   g_clear_pointer (&self->instance.checks, g_ptr_array_unref);
   if (control->run == cs_entry_probe_health)
     self->instance.checks = cs_hosted_checks_list (self);
-  if (control->error != NULL)
-    {
-      controlled_cb (control, wait);
-      cs_call_free (control);
-    }
-  else
-    cs_call_pool_run (self->context->calls, control);
+  cs_hosted_run_call (self, control, FALSE);
 }
 
 /**
@@ -326,8 +278,28 @@ cs_hosted_control (CsHosted      *self,
   if (call->run == cs_entry_probe && g_variant_lookup (input, "Routine", "b", NULL))
     call->deadlock_timeout_ms = G_MAXUINT;
   call->user_data = wait;
-  g_queue_push_tail (&self->controls, call);
+  g_queue_push_tail (&self->orders.controls, call);
   cs_hosted_advance (self);
+}
+
+/* When maintenance ends, a resource that was handed back is treated like a copy that a probe has found. */
+static void
+take_back (CsHosted *self)
+{
+  g_autoptr(CsOrder) waiting = NULL;
+  GVariantDict config;
+
+  if (self->call != NULL || self->instance.handed_back == NULL || self->config.is_maintained
+      || self->state != CS_RESOURCE_ONLINE || self->orders.is_closing)
+    return;
+  waiting = g_steal_pointer (&self->orders.next);
+  g_variant_dict_init (&config, self->config.values);
+  g_variant_dict_insert (&config, "Found", "b", TRUE);
+  self->orders.next = cs_order_new (waiting != NULL ? waiting->kind : CS_ORDER_ONLINE, self->instance.resource->id,
+                             waiting != NULL ? waiting->run : self->orders.run, g_variant_dict_end (&config));
+  cs_hosted_enter_quietly (self, CS_RESOURCE_OFFLINE, NULL);
+  cs_hosted_unwatch (self);
+  cs_hosted_drop_sources (self);
 }
 
 /**
@@ -341,29 +313,29 @@ cs_hosted_advance (CsHosted *self)
 {
   CsCall *control;
 
-  cs_hosted_take_back (self);
+  take_back (self);
   cs_hosted_checks_wake (self);
   /* Some role orders are answered without a call. */
-  while (self->call == NULL && self->next == NULL && !g_queue_is_empty (&self->role_orders))
+  while (self->call == NULL && self->orders.next == NULL && self->role.orders.length > 0)
     cs_hosted_begin_role_order (self);
-  if (self->call != NULL || self->is_terminating || self->is_waiting)
+  if (self->call != NULL || self->termination.is_active || self->is_waiting)
     return;
   if (self->is_awaiting_check && !cs_hosted_is_to_stop (self))
     return;
-  if (self->is_closing)
+  if (self->orders.is_closing)
     cs_hosted_start_call (self, cs_entry_close, closed_cb);
-  else if (self->next != NULL)
+  else if (self->orders.next != NULL)
     begin_next (self);
-  else if (!g_queue_is_empty (&self->migration.orders))
+  else if (self->migration.orders.length > 0)
     {
       cs_hosted_begin_migration_order (self);
       cs_hosted_advance (self); /* it may have been answered without a call */
     }
-  else if ((control = g_queue_pop_head (&self->controls)) != NULL)
+  else if ((control = g_queue_pop_head (&self->orders.controls)) != NULL)
     start_control (self, control);
   else if (self->state == CS_RESOURCE_ONLINE && !self->migration.is_unsettled)
     {
-      if (self->suspicion != NULL && !self->is_maintained)
+      if (self->watch.is_suspect && !self->config.is_maintained)
         cs_hosted_check (self, FALSE);
       else
         cs_hosted_await_check (self);
@@ -390,7 +362,7 @@ static void
 set_next (CsHosted *self,
           CsOrder  *order)
 {
-  g_clear_pointer (&self->next, cs_order_free);
+  cs_hosted_drop_next (self);
   if (order->kind == CS_ORDER_OFFLINE)
     cs_hosted_cancel_migration (self);
   if (order->kind == CS_ORDER_OFFLINE && self->state == CS_RESOURCE_ONLINE_PENDING)
@@ -398,7 +370,7 @@ set_next (CsHosted *self,
   /* A failover waits neither for a probe nor for a reload. */
   if (self->call != NULL && (self->call->run == cs_entry_probe || (order->kind == CS_ORDER_OFFLINE && g_strcmp0 (self->call->verb, "reload") == 0)))
     g_cancellable_cancel (self->instance.resource->cancellable);
-  self->next = order;
+  self->orders.next = order;
   cs_hosted_advance (self);
 }
 
@@ -410,7 +382,7 @@ make_way (CsHosted *self, CsOrderKind kind)
     cs_hosted_checks_give_way (self);
   cs_hosted_checks_wake (self);
   if (self->call != NULL && self->call->run == cs_entry_probe)
-    cs_call_pool_set_limit (self->context->calls, self->call, self->deadlock_timeout_ms);
+    cs_call_pool_set_limit (self->context->calls, self->call, self->config.deadlock_timeout_ms);
   if (self->call != NULL)
     cs_call_pool_hurry (self->context->calls, self->call);
   cs_hosted_wake_at (self, g_get_monotonic_time ());
@@ -438,13 +410,11 @@ cs_hosted_give (CsHosted *self,
       return;
 
     case CS_ORDER_TERMINATE:
-      g_clear_pointer (&self->next, cs_order_free);
-      self->run = order->run;
-      if (order->config != NULL && is_stopped (self) && !self->is_terminating)
+      cs_hosted_drop_next (self);
+      self->orders.run = order->run;
+      if (order->config != NULL && cs_hosted_is_stopped (self) && !self->termination.is_active)
         cs_hosted_take_config (self, order->config);
-      self->is_confirmed = cs_order_is_confirmed (order);
-      g_atomic_int_set (&self->instance.is_left, order->config != NULL);
-      cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, NULL);
+      cs_hosted_give_terminate_order (self, order);
       return;
 
     case CS_ORDER_CANCEL:
@@ -452,15 +422,15 @@ cs_hosted_give (CsHosted *self,
       return;
 
     case CS_ORDER_UPDATE:
-      set_config (self, order->config);
+      cs_hosted_set_config (self, order->config);
       cs_hosted_apply_config (self);
       return;
 
     case CS_ORDER_CLOSE:
-      g_clear_pointer (&self->next, cs_order_free);
-      self->is_closing = TRUE;
+      cs_hosted_drop_next (self);
+      self->orders.is_closing = TRUE;
       cs_hosted_cancel_migration (self);
-      if (!is_stopped (self) || self->migration.is_unsettled)
+      if (!cs_hosted_is_stopped (self) || self->migration.is_unsettled)
         cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, NULL);
       cs_hosted_advance (self);
       return;
@@ -493,8 +463,15 @@ void
 cs_hosted_abandon (CsHosted   *self,
                    const char *why)
 {
-  g_clear_pointer (&self->next, cs_order_free);
+  cs_hosted_drop_next (self);
   cs_hosted_cancel_migration (self);
-  if (!is_stopped (self) || self->migration.is_unsettled)
+  if (!cs_hosted_is_stopped (self) || self->migration.is_unsettled)
     cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, why);
+}
+
+/* Forgets the online or offline order that waits. */
+void
+cs_hosted_drop_next (CsHosted *self)
+{
+  g_clear_pointer (&self->orders.next, cs_order_free);
 }

@@ -36,3 +36,10 @@ cs_hosted_probe (CsHosted *self, const CsOrder *order)
   cs_hosted_control (self, CS_WIRE_PROBE_VERB, order->config, cs_order_get_probe_timeout (order), probed_cb,
                      g_memdup2 (&probe, sizeof probe));
 }
+
+/* The clusterd that has sent the running probes is gone. */
+void
+cs_hosted_forget_probes (CsHosted *self)
+{
+  self->session++;
+}

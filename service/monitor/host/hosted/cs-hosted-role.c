@@ -8,7 +8,7 @@
 
 /*
  * Role orders of a hosted resource: promote, demote and notify. They wait in a queue and run one at a time while the
- * resource is online. `role_order` is the running one until it has been answered. A timeout or a terminate answers it
+ * resource is online. `role.order` is the running one until it has been answered. A timeout or a terminate answers it
  * before its call returns.
  */
 
@@ -67,9 +67,9 @@ answer (CsHosted *self, CsOrder *order, const char *problem)
 static void
 answer_running (CsHosted *self, const char *problem)
 {
-  self->role_deadline = 0;
-  if (self->role_order != NULL)
-    answer (self, g_steal_pointer (&self->role_order), problem);
+  self->role.deadline = 0;
+  if (self->role.order != NULL)
+    answer (self, g_steal_pointer (&self->role.order), problem);
 }
 
 /* Fails all role orders of a resource that leaves the online state. @why: (nullable) */
@@ -80,7 +80,7 @@ cs_hosted_fail_role_orders (CsHosted *self, const char *why)
   CsOrder *order;
 
   answer_running (self, problem);
-  while ((order = g_queue_pop_head (&self->role_orders)) != NULL)
+  while ((order = g_queue_pop_head (&self->role.orders)) != NULL)
     answer (self, order, problem);
 }
 
@@ -88,15 +88,8 @@ cs_hosted_fail_role_orders (CsHosted *self, const char *why)
 void
 cs_hosted_forget_role_orders (CsHosted *self)
 {
-  g_clear_pointer (&self->role_order, cs_order_free);
-  g_queue_clear_full (&self->role_orders, (GDestroyNotify) cs_order_free);
-}
-
-static void
-check_soon (CsHosted *self)
-{
-  if (self->suspicion == NULL)
-    self->suspicion = g_strdup (_ ("the roles in the clone have changed"));
+  g_clear_pointer (&self->role.order, cs_order_free);
+  g_queue_clear_full (&self->role.orders, (GDestroyNotify) cs_order_free);
 }
 
 /* The resource may be half promoted, so it is terminated, even in maintenance. */
@@ -128,7 +121,7 @@ finish_change (CsHosted *self, const CsCall *call)
     cluster_resource_log (resource, G_LOG_LEVEL_INFO, is_primary ? _ ("'%s' was promoted") : _ ("'%s' was demoted"),
                           resource->name);
   answer_running (self, call->error != NULL ? call->error->message : NULL);
-  check_soon (self);
+  cs_hosted_suspect (self);
 }
 
 static void
@@ -141,7 +134,7 @@ finish_notify (CsHosted *self, const CsCall *call)
   answer_running (self, call->error != NULL ? call->error->message : NULL);
   /* Agents set their scores in their checks. */
   if (g_str_equal (cs_hosted_get_text (call->input, "Phase"), "post"))
-    check_soon (self);
+    cs_hosted_suspect (self);
 }
 
 static void
@@ -149,10 +142,10 @@ returned_cb (CsCall *call, gpointer user_data)
 {
   CsHosted *self = user_data;
 
-  self->is_operation = FALSE;
-  if (!self->is_terminating && call->run == cs_entry_notify)
+  cs_hosted_release_call (self);
+  if (!self->termination.is_active && call->run == cs_entry_notify)
     finish_notify (self, call);
-  else if (!self->is_terminating)
+  else if (!self->termination.is_active)
     finish_change (self, call);
   cs_hosted_call_ended (self);
   cs_hosted_unref (self);
@@ -161,26 +154,24 @@ returned_cb (CsCall *call, gpointer user_data)
 static void
 start_call (CsHosted *self, CsOrder *order, void (*run) (CsCall *call))
 {
-  self->role_order = order;
-  self->role_deadline = g_get_monotonic_time () + (gint64) self->pending_timeout_ms * 1000;
-  g_mutex_lock (&self->lock);
-  self->checkpoint = self->new_checkpoint = 0;
-  g_mutex_unlock (&self->lock);
+  CsCall *call = cs_hosted_new_call (self, run, returned_cb);
+
+  self->role.order = order;
+  self->role.deadline = g_get_monotonic_time () + (gint64) self->config.pending_timeout_ms * 1000;
+  cs_hosted_reset_progress (self);
   g_cancellable_reset (self->instance.resource->cancellable); /* the start may have outrun a cancel */
   if (run != cs_entry_notify)
     cs_hosted_set_role (self, CLUSTER_ROLE_UNKNOWN);
-  self->call = cs_hosted_new_call (self, run, returned_cb);
-  self->call->input = order->config != NULL ? g_variant_ref (order->config) : NULL;
-  self->is_operation = TRUE;
-  cs_hosted_wake_at (self, self->role_deadline);
-  cs_call_pool_run (self->context->calls, self->call);
+  call->input = order->config != NULL ? g_variant_ref (order->config) : NULL;
+  cs_hosted_wake_at (self, self->role.deadline);
+  cs_hosted_run_call (self, call, TRUE);
 }
 
 /* Begins the first waiting role order of an online resource that has no call under way. */
 void
 cs_hosted_begin_role_order (CsHosted *self)
 {
-  CsOrder *order = g_queue_pop_head (&self->role_orders);
+  CsOrder *order = g_queue_pop_head (&self->role.orders);
   CsRole role = cs_hosted_get_role (self);
   CsRole wanted = order->kind == CS_ORDER_PROMOTE ? CS_ROLE_PRIMARY : CS_ROLE_REPLICA;
 
@@ -205,8 +196,16 @@ cs_hosted_give_role_order (CsHosted *self, CsOrder *order)
       answer (self, order, _ ("the resource is not online"));
       return;
     }
-  g_queue_push_tail (&self->role_orders, order);
+  g_queue_push_tail (&self->role.orders, order);
   cs_hosted_advance (self);
+}
+
+/* The module has reported a higher checkpoint during a role order. */
+void
+cs_hosted_take_role_progress (CsHosted *self, gint64 now)
+{
+  self->role.deadline = now + (gint64) self->config.pending_timeout_ms * 1000;
+  cs_call_touch (self->call);
 }
 
 /* Enforces the timeout of the running role order. Returns: when to call it again, or %G_MAXINT64 */
@@ -215,11 +214,11 @@ cs_hosted_tick_role (CsHosted *self, gint64 now)
 {
   g_autofree char *cause = NULL;
 
-  if (self->role_deadline == 0)
+  if (self->role.deadline == 0)
     return G_MAXINT64;
-  if (now < self->role_deadline)
-    return self->role_deadline;
-  cause = g_strdup_printf (_ ("no progress for %u ms (PendingTimeoutMs)"), self->pending_timeout_ms);
+  if (now < self->role.deadline)
+    return self->role.deadline;
+  cause = g_strdup_printf (_ ("no progress for %u ms (PendingTimeoutMs)"), self->config.pending_timeout_ms);
   if (self->call->run == cs_entry_notify)
     {
       g_cancellable_cancel (self->instance.resource->cancellable);
@@ -236,13 +235,13 @@ first_role_cb (CsCall *call, gpointer user_data)
   CsHosted *self = user_data;
 
   cs_hosted_set_role (self, call->role);
-  if (call->error != NULL && !self->is_terminating)
+  if (call->error != NULL && !self->termination.is_active)
     cs_hosted_terminate (self, CS_RESOURCE_FAILED, call->error->message);
-  if (self->is_terminating)
+  if (self->termination.is_active)
     cs_hosted_call_ended (self);
   else
     {
-      self->call = NULL;
+      cs_hosted_release_call (self);
       cs_hosted_enter_online (self);
     }
   cs_hosted_unref (self);
@@ -256,4 +255,13 @@ cs_hosted_finish_start (CsHosted *self)
     cs_hosted_start_call (self, cs_entry_first_role, first_role_cb);
   else
     cs_hosted_enter_online (self);
+}
+
+/* Returns: (transfer floating) (nullable): its entry of the signal Holding, or %NULL if it is not in a clone */
+GVariant *
+cs_hosted_to_held_role (CsHosted *self)
+{
+  if (cluster_resource_get_max_instances (self->instance.resource) == 0)
+    return NULL;
+  return g_variant_new ("{s(ub)}", cs_hosted_get_id (self), cs_hosted_get_role (self), cs_hosted_wants_notify (self));
 }

@@ -16,7 +16,7 @@ terminated_cb (CsCall   *call,
 {
   CsHosted *self = user_data;
 
-  self->terminate_call = NULL;
+  self->termination.call = NULL;
   cs_hosted_finish_terminate (self);
   cs_hosted_unref (self);
 }
@@ -24,9 +24,9 @@ terminated_cb (CsCall   *call,
 static void
 start_terminate_call (CsHosted *self)
 {
-  self->terminate_due = 0;
-  self->terminate_call = cs_hosted_new_call (self, cs_entry_terminate, terminated_cb);
-  cs_call_pool_run (self->context->calls, self->terminate_call);
+  self->termination.due = 0;
+  self->termination.call = cs_hosted_new_call (self, cs_entry_terminate, terminated_cb);
+  cs_call_pool_run (self->context->calls, self->termination.call);
 }
 
 /* It is told each time: there may be another clusterd by now. */
@@ -34,15 +34,15 @@ static void
 try_later (CsHosted   *self,
            const char *remains)
 {
-  gint64 now = g_get_monotonic_time (), taken = now - self->terminate_began;
+  gint64 now = g_get_monotonic_time (), taken = now - self->termination.began;
   CsReport *report;
 
-  self->terminate_due = now + CLAMP (taken / 4, FIRST_PAUSE_US, LAST_PAUSE_US);
-  cs_hosted_wake_at (self, self->terminate_due);
+  self->termination.due = now + CLAMP (taken / 4, FIRST_PAUSE_US, LAST_PAUSE_US);
+  cs_hosted_wake_at (self, self->termination.due);
   if (taken < TELL_REMAINS_US)
     return;
   cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, "%s", remains);
-  report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->run);
+  report = cs_report_new (CS_REPORT_STATE, self->instance.resource->id, self->orders.run);
   report->state = CS_RESOURCE_OFFLINE_PENDING;
   report->verdict = CS_VERDICT_REMAINS;
   report->message = cs_hosted_secrets_scrub (self->secrets, remains);
@@ -62,34 +62,36 @@ cs_hosted_terminate (CsHosted        *self,
                      CsResourceState  after,
                      const char      *message)
 {
-  char *owned = g_strdup (message);
+  g_autofree char *owned = g_strdup (message);
 
   cs_hosted_cancel_migration (self);
-  if (self->is_terminating)
+  if (self->termination.is_active)
     {
       /* Offline is what the engine ordered; failed is what this monitor found. */
       if (after == CS_RESOURCE_OFFLINE)
-        self->after_terminate = after;
-      g_free (owned);
+        self->termination.after = after;
       return;
     }
-  self->is_terminating = TRUE;
-  self->terminate_began = g_get_monotonic_time ();
-  self->after_terminate = after;
-  self->is_waiting = FALSE;
-  self->is_overlapped = self->call != NULL && self->is_operation;
-  g_free (self->message);
-  self->message = owned;
-  self->state = after == CS_RESOURCE_FAILED ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE_PENDING;
+  self->termination.is_active = TRUE;
+  self->termination.began = g_get_monotonic_time ();
+  self->termination.after = after;
+  self->termination.is_overlapped = self->call != NULL && self->is_operation;
+  cs_hosted_enter_quietly (self, after == CS_RESOURCE_FAILED ? CS_RESOURCE_FAILED : CS_RESOURCE_OFFLINE_PENDING, owned);
   /* A module that reports progress from here on takes a while to terminate. */
-  g_mutex_lock (&self->lock);
-  self->checkpoint = self->new_checkpoint = 0;
-  g_mutex_unlock (&self->lock);
+  cs_hosted_reset_progress (self);
   cs_hosted_unwatch (self);
   cs_hosted_fail_role_orders (self, owned);
   cs_hosted_drop_sources (self);
   g_cancellable_cancel (self->instance.resource->cancellable);
   start_terminate_call (self);
+}
+
+void
+cs_hosted_give_terminate_order (CsHosted *self, const CsOrder *order)
+{
+  self->termination.is_confirmed = cs_order_is_confirmed (order);
+  g_atomic_int_set (&self->instance.is_left, order->config != NULL);
+  cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, NULL);
 }
 
 /**
@@ -101,28 +103,27 @@ cs_hosted_terminate (CsHosted        *self,
 void
 cs_hosted_finish_terminate (CsHosted *self)
 {
-  g_autofree char *message = NULL, *remains = NULL;
+  g_autofree char *remains = NULL;
 
-  if (self->call != NULL || self->terminate_call != NULL)
+  if (self->call != NULL || self->termination.call != NULL)
     return;
   cs_hosted_drop_sources (self);
-  if (self->is_overlapped)
+  if (self->termination.is_overlapped)
     {
-      self->is_overlapped = FALSE;
+      self->termination.is_overlapped = FALSE;
       start_terminate_call (self);
       return;
     }
   remains = cluster_resource_take_remains (self->instance.resource);
-  if (remains != NULL && !self->is_confirmed)
+  if (remains != NULL && !self->termination.is_confirmed)
     {
       try_later (self, remains);
       return;
     }
-  self->is_terminating = FALSE;
-  self->is_confirmed = FALSE;
-  self->migration.is_unsettled = FALSE;
-  message = g_steal_pointer (&self->message);
-  cs_hosted_enter (self, self->after_terminate, message);
+  self->termination.is_active = FALSE;
+  self->termination.is_confirmed = FALSE;
+  cs_hosted_settle_migration (self);
+  cs_hosted_enter (self, self->termination.after, self->message);
   cs_hosted_advance (self);
 }
 
@@ -137,7 +138,7 @@ gint64
 cs_hosted_tick_terminate (CsHosted *self,
                           gint64    now)
 {
-  if (self->terminate_due != 0 && (now >= self->terminate_due || self->is_confirmed))
+  if (self->termination.due != 0 && (now >= self->termination.due || self->termination.is_confirmed))
     start_terminate_call (self); /* also a last time when it is confirmed: the module may hold a lock */
-  return self->terminate_due != 0 ? self->terminate_due : G_MAXINT64;
+  return self->termination.due != 0 ? self->termination.due : G_MAXINT64;
 }

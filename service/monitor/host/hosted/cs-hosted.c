@@ -26,8 +26,31 @@ cs_hosted_new_call (CsHosted *self,
 
   call->instance = &self->instance;
   call->table = self->instance.table;
-  call->deadlock_timeout_ms = self->deadlock_timeout_ms;
+  call->deadlock_timeout_ms = self->config.deadlock_timeout_ms;
   return call;
+}
+
+/* Makes @call the one call under way. A call that already has an error is refused, and ends at once. */
+void
+cs_hosted_run_call (CsHosted *self, CsCall *call, gboolean is_operation)
+{
+  self->call = call;
+  self->is_operation = is_operation;
+  if (call->error == NULL)
+    {
+      cs_call_pool_run (self->context->calls, call);
+      return;
+    }
+  call->done (call, call->user_data);
+  cs_call_free (call);
+}
+
+/* The call under way has returned. */
+void
+cs_hosted_release_call (CsHosted *self)
+{
+  self->call = NULL;
+  self->is_operation = FALSE;
 }
 
 /**
@@ -43,11 +66,11 @@ cs_hosted_start_call (CsHosted *self,
                       void    (*run) (CsCall *call),
                       void    (*done) (CsCall *call, gpointer user_data))
 {
-  self->call = cs_hosted_new_call (self, run, done);
-  self->is_operation = run == cs_entry_online || run == cs_entry_offline;
+  CsCall *call = cs_hosted_new_call (self, run, done);
+
   if (run == cs_entry_online)
-    self->call->rank = self->start_rank;
-  cs_call_pool_run (self->context->calls, self->call);
+    call->rank = self->orders.start_rank;
+  cs_hosted_run_call (self, call, run == cs_entry_online || run == cs_entry_offline);
 }
 
 /**
@@ -63,11 +86,11 @@ cs_hosted_report (CsHosted     *self,
                   CsReportKind  kind,
                   const char   *message)
 {
-  CsReport *report = cs_report_new (kind, self->instance.resource->id, self->run);
+  CsReport *report = cs_report_new (kind, self->instance.resource->id, self->orders.run);
 
   report->state = self->state;
   report->verdict = kind == CS_REPORT_STATE && self->state == CS_RESOURCE_FAILED ? self->verdict : CS_VERDICT_NONE;
-  report->checkpoint = self->checkpoint;
+  report->checkpoint = self->events.checkpoint;
   if (kind != CS_REPORT_CHECKPOINT && self->state == CS_RESOURCE_ONLINE)
     {
       report->role = cs_hosted_get_role (self);
@@ -108,6 +131,36 @@ cs_hosted_enter (CsHosted        *self,
   cs_hosted_report (self, CS_REPORT_STATE, owned);
 }
 
+/* Fails a start that has not reached the module. */
+void
+cs_hosted_refuse_start (CsHosted *self, CsVerdict verdict, const char *message)
+{
+  self->verdict = verdict;
+  cs_hosted_enter (self, CS_RESOURCE_FAILED, message);
+}
+
+/* Enters @state without a report, and no longer waits for a pending operation. @message: (nullable) */
+void
+cs_hosted_enter_quietly (CsHosted *self, CsResourceState state, const char *message)
+{
+  g_free (self->message);
+  self->message = cs_hosted_secrets_scrub (self->secrets, message);
+  self->state = state;
+  self->is_waiting = FALSE;
+}
+
+/* Begins a start or a stop, and forgets what earlier operations left. */
+void
+cs_hosted_begin_pending (CsHosted *self, CsResourceState state)
+{
+  cs_hosted_enter_quietly (self, state, NULL);
+  self->verdict = CS_VERDICT_NONE;
+  cs_hosted_reset_events (self);
+  cluster_resource_note_process (self->instance.resource, 0, FALSE);
+  cluster_resource_renew_cancellable (self->instance.resource);
+  cs_hosted_watch_pending (self);
+}
+
 /**
  * cs_hosted_call_ended:
  * @self: a resource whose one call has ended
@@ -117,9 +170,8 @@ cs_hosted_enter (CsHosted        *self,
 void
 cs_hosted_call_ended (CsHosted *self)
 {
-  self->call = NULL;
-  self->is_operation = FALSE;
-  if (self->is_terminating)
+  cs_hosted_release_call (self);
+  if (self->termination.is_active)
     cs_hosted_finish_terminate (self);
   else
     cs_hosted_advance (self);
@@ -136,7 +188,7 @@ void
 cs_hosted_fail (CsHosted   *self,
                 const char *message)
 {
-  if (self->is_maintained)
+  if (self->config.is_maintained)
     cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _("ignoring a failure during maintenance: %s"), message);
   else
     cs_hosted_fail_now (self, message);
@@ -179,19 +231,16 @@ cs_hosted_enter_online (CsHosted *self)
   g_autofree char *suspicion = NULL;
   gboolean is_certain;
 
-  g_mutex_lock (&self->lock);
-  suspicion = g_steal_pointer (&self->new_suspicion);
-  is_certain = self->is_certain;
-  g_mutex_unlock (&self->lock);
+  suspicion = cs_hosted_steal_suspicion (self, &is_certain);
   if (suspicion != NULL && is_certain)
     {
       self->verdict = CS_VERDICT_NONE;
       cs_hosted_terminate (self, CS_RESOURCE_FAILED, suspicion);
       return;
     }
-  self->suspicion = g_steal_pointer (&suspicion);
+  if (suspicion != NULL)
+    cs_hosted_suspect (self);
   cs_hosted_enter (self, CS_RESOURCE_ONLINE, NULL);
-  self->is_unconfirmed = (self->instance.table->flags & CLUSTER_RESOURCE_FLAG_CONFIRM) != 0;
   cs_hosted_watch (self);
   cs_hosted_advance (self);
 }
@@ -204,7 +253,7 @@ late_killed_cb (CsCall   *call,
 
   if (call->error != NULL)
     cs_hosted_terminate (self, CS_RESOURCE_OFFLINE, call->error->message);
-  else if (!self->is_terminating)
+  else if (!self->termination.is_active)
     cs_hosted_enter (self, CS_RESOURCE_OFFLINE, NULL);
   cs_hosted_call_ended (self);
   cs_hosted_unref (self);
@@ -242,7 +291,7 @@ cs_hosted_finish (CsHosted              *self,
                   const GError          *error)
 {
   self->is_waiting = FALSE;
-  self->pending_deadline = 0;
+  cs_hosted_end_pending (self);
   if (self->state == CS_RESOURCE_ONLINE_PENDING)
     finish_online (self, result, error);
   else
@@ -264,24 +313,17 @@ cs_hosted_operated (CsCall   *call,
   gboolean is_direct_stop = call->run == cs_entry_offline && call->result == CLUSTER_RESOURCE_DONE;
 
   cs_hosted_excuse_wait (self);
-  self->call = NULL;
-  self->is_operation = FALSE;
-  if (self->is_terminating)
+  cs_hosted_release_call (self);
+  if (self->termination.is_active)
     cs_hosted_finish_terminate (self);
   else if (call->result == CLUSTER_RESOURCE_PENDING)
     {
-      gboolean is_completed;
-
       self->is_waiting = TRUE;
-      g_mutex_lock (&self->lock);
-      is_completed = self->is_completed;
-      g_mutex_unlock (&self->lock);
-      if (is_completed)
-        cs_hosted_finish (self, self->completion, self->completion_error);
+      cs_hosted_take_completion (self);
     }
   else if (is_direct_stop)
     {
-      self->pending_deadline = 0;
+      cs_hosted_end_pending (self);
       cs_hosted_drop_sources (self);
       cs_hosted_enter (self, CS_RESOURCE_OFFLINE, NULL);
       cs_hosted_advance (self);
@@ -289,24 +331,6 @@ cs_hosted_operated (CsCall   *call,
   else
     cs_hosted_finish (self, call->result, call->error);
   cs_hosted_unref (self);
-}
-
-/**
- * cs_hosted_get_text:
- * @config: (nullable): a configuration
- * @key: one of its texts
- *
- * Returns: (transfer none): the text, empty when there is none
- */
-const char *
-cs_hosted_get_text (GVariant   *config,
-                    const char *key)
-{
-  const char *text = "";
-
-  if (config != NULL)
-    g_variant_lookup (config, key, "&s", &text);
-  return text;
 }
 
 /**
@@ -320,8 +344,8 @@ ClusterResource *
 cs_hosted_new_resource (CsHosted   *self,
                         const char *id)
 {
-  ClusterResource *resource = cluster_resource_new (&cs_hosted_host, self, id, cs_hosted_get_text (self->config, "Name"), self->instance.table->type_name,
-                                                    cs_hosted_get_text (self->config, "Group"), cs_hosted_get_text (self->config, "Node"),
+  ClusterResource *resource = cluster_resource_new (&cs_hosted_host, self, id, cs_hosted_get_text (self->config.values, "Name"), self->instance.table->type_name,
+                                                    cs_hosted_get_text (self->config.values, "Group"), cs_hosted_get_text (self->config.values, "Node"),
                                                     self->context->run_directory);
 
   resource->ask = self->context->uplink != NULL ? cs_monitor_ask : NULL;
@@ -348,14 +372,12 @@ cs_hosted_new (const CsHostedContext      *context,
 
   self->context = context;
   self->secrets = cs_hosted_secrets_new ();
-  self->config = config != NULL ? g_variant_ref_sink (config) : NULL;
+  cs_hosted_set_config (self, config);
   self->instance.table = table;
   self->instance.resource = cs_hosted_new_resource (self, id);
   self->instance.checkpoints = cs_checkpoints_new (context->checkpoints, id);
   self->state = CS_RESOURCE_OFFLINE;
-  self->sources = g_ptr_array_new ();
-  g_mutex_init (&self->lock);
-  g_queue_init (&self->controls);
+  cs_hosted_init_events (self);
   cs_hosted_apply_config (self);
   return self;
 }
@@ -369,23 +391,14 @@ cs_hosted_new (const CsHostedContext      *context,
 GVariant *
 cs_hosted_to_held (CsHosted *self)
 {
-  CsResourceState state = self->is_terminating ? CS_RESOURCE_OFFLINE_PENDING : self->state; /* failed would mean down */
-  guint64 run = self->next != NULL ? self->next->run : self->run;
+  CsResourceState state = self->termination.is_active ? CS_RESOURCE_OFFLINE_PENDING : self->state; /* failed would mean down */
+  guint64 run = self->orders.next != NULL ? self->orders.next->run : self->orders.run;
 
-  if (self->migration.is_unsettled && self->next == NULL && (state == CS_RESOURCE_OFFLINE || state == CS_RESOURCE_FAILED))
+  if (self->migration.is_unsettled && self->orders.next == NULL && (state == CS_RESOURCE_OFFLINE || state == CS_RESOURCE_FAILED))
     run = 0; /* a copy may have arrived since that order stopped the resource */
-  if (self->next != NULL) /* it waits behind a check, and its outcome is what will be told */
-    state = self->next->kind == CS_ORDER_ONLINE ? CS_RESOURCE_ONLINE_PENDING : CS_RESOURCE_OFFLINE_PENDING;
+  if (self->orders.next != NULL) /* it waits behind a check, and its outcome is what will be told */
+    state = self->orders.next->kind == CS_ORDER_ONLINE ? CS_RESOURCE_ONLINE_PENDING : CS_RESOURCE_OFFLINE_PENDING;
   return g_variant_new ("(stus)", self->instance.resource->id, run, state, self->message != NULL ? self->message : "");
-}
-
-/* Returns: (transfer floating) (nullable): its entry of the signal Holding, or %NULL if it is not an instance of a clone */
-GVariant *
-cs_hosted_to_held_role (CsHosted *self)
-{
-  if (cluster_resource_get_max_instances (self->instance.resource) == 0)
-    return NULL;
-  return g_variant_new ("{s(ub)}", self->instance.resource->id, cs_hosted_get_role (self), cs_hosted_wants_notify (self));
 }
 
 /**
@@ -397,7 +410,7 @@ cs_hosted_to_held_role (CsHosted *self)
 gboolean
 cs_hosted_is_idle (CsHosted *self)
 {
-  return (self->state == CS_RESOURCE_OFFLINE || self->state == CS_RESOURCE_FAILED) && self->call == NULL && !self->is_terminating && self->next == NULL
+  return cs_hosted_is_stopped (self) && self->call == NULL && !self->termination.is_active && self->orders.next == NULL
          && !self->migration.is_unsettled;
 }
 
@@ -430,28 +443,22 @@ hosted_clear (gpointer data)
 {
   CsHosted *self = data;
 
-  cs_alarms_clear (self->context->alarms, &self->alarm);
   cs_hosted_drop_sources (self);
-  cs_hosted_forget_events (self);
-  cs_hosted_checks_end (self);
+  cs_hosted_clear_watch (self);
   g_clear_pointer (&self->instance.checks, g_ptr_array_unref);
   cs_hosted_forget_role_orders (self);
   cs_hosted_forget_migration_orders (self);
-  g_ptr_array_unref (self->sources);
   cluster_process_forget (self->instance.resource);
   cluster_resource_free (self->instance.resource);
   cs_checkpoints_free (self->instance.checkpoints);
-  g_clear_pointer (&self->config, g_variant_unref);
+  cs_hosted_clear_config (self);
   g_clear_pointer (&self->instance.found, g_variant_unref);
   g_clear_pointer (&self->instance.handed_back, g_variant_unref);
   g_free (self->instance.refusal);
-  g_clear_pointer (&self->started, g_variant_unref);
-  g_clear_pointer (&self->next, cs_order_free);
-  g_clear_pointer (&self->status, g_tree_unref);
+  cs_hosted_drop_next (self);
   g_free (self->message);
-  g_free (self->suspicion);
   cs_hosted_secrets_free (self->secrets);
-  g_mutex_clear (&self->lock);
+  cs_hosted_clear_events (self);
 }
 
 /**
@@ -464,33 +471,4 @@ void
 cs_hosted_unref (CsHosted *self)
 {
   g_atomic_rc_box_release_full (self, hosted_clear);
-}
-
-/* When maintenance ends, a resource that was handed back is treated like a copy that a probe has found. */
-void
-cs_hosted_take_back (CsHosted *self)
-{
-  g_autoptr(CsOrder) waiting = NULL;
-  GVariantDict config;
-
-  if (self->call != NULL || self->instance.handed_back == NULL || self->is_maintained
-      || self->state != CS_RESOURCE_ONLINE || self->is_closing)
-    return;
-  waiting = g_steal_pointer (&self->next);
-  g_variant_dict_init (&config, self->config);
-  g_variant_dict_insert (&config, "Found", "b", TRUE);
-  self->next = cs_order_new (waiting != NULL ? waiting->kind : CS_ORDER_ONLINE, self->instance.resource->id,
-                             waiting != NULL ? waiting->run : self->run, g_variant_dict_end (&config));
-  self->state = CS_RESOURCE_OFFLINE;
-  cs_hosted_unwatch (self);
-  cs_hosted_drop_sources (self);
-}
-
-/* An offline resource gets no updates, so a control command brings the current configuration. */
-void
-cs_hosted_refresh (CsHosted *self,
-                   GVariant *config)
-{
-  if (self->state == CS_RESOURCE_OFFLINE && self->call == NULL && self->next == NULL && g_variant_n_children (config) > 0)
-    cs_hosted_take_config (self, config);
 }
