@@ -167,13 +167,44 @@ put_connection (VolumeMessage *message, const VolumeDrbd *self, GError **error)
   return TRUE;
 }
 
+/* For the figures that the status lacks */
+static guint
+read_figure (const VolumeDrbd *self, const char *label)
+{
+  g_autofree char *heading = g_strdup_printf ("\n%2u: cs:", self->minor);
+  g_autofree char *text = NULL;
+  const char *at = g_file_get_contents ("/proc/drbd", &text, NULL, NULL) ? strstr (text, heading) : NULL;
+
+  at = at != NULL ? strstr (at, label) : NULL;
+  return at != NULL ? g_ascii_strtoull (at + strlen (label), NULL, 10) : 0;
+}
+
+/* The kernel waits for a secondary's disk under the lock of all generic netlink requests, so a hanging disk would block
+ * every volume of the node. Returns when the disk is idle or has completed a write. */
+static gboolean
+await_disk (const VolumeDrbd *self, GError **error)
+{
+  gint64 deadline = g_get_monotonic_time () + DETACH_WAIT;
+  guint written = read_figure (self, " dw:");
+  VolumeState state;
+
+  while (read_figure (self, " lo:") > 0 && read_figure (self, " dw:") == written
+         && volume_drbd_observe (self, &state, NULL) && !state.is_primary)
+    {
+      if (g_get_monotonic_time () > deadline)
+        return volume_fail (error, CLUSTER_ERROR_TIMED_OUT, _ ("The disk below the volume does not answer"));
+      g_usleep (DETACH_PAUSE_US);
+    }
+  return TRUE;
+}
+
 static gboolean
 disconnect (const VolumeDrbd *self, gboolean is_forced, GError **error)
 {
   g_auto (VolumeMessage) message = { 0 };
   VolumeState state;
 
-  if (!put_connection (&message, self, error))
+  if (!await_disk (self, error) || !put_connection (&message, self, error))
     return FALSE;
   if (message.packet == NULL)
     return TRUE;
@@ -208,18 +239,6 @@ promote_alone (const VolumeDrbd *self, GError **error)
     return FALSE;
   put_force (&message, IN_ROLE, state.disk < VOLUME_DISK_CONSISTENT);
   return call (PRIMARY, self->minor, &message, error);
-}
-
-/* For the figures that the status lacks */
-static guint
-read_figure (const VolumeDrbd *self, const char *label)
-{
-  g_autofree char *heading = g_strdup_printf ("\n%2u: cs:", self->minor);
-  g_autofree char *text = NULL;
-  const char *at = g_file_get_contents ("/proc/drbd", &text, NULL, NULL) ? strstr (text, heading) : NULL;
-
-  at = at != NULL ? strstr (at, label) : NULL;
-  return at != NULL ? g_ascii_strtoull (at + strlen (label), NULL, 10) : 0;
 }
 
 /* The disk is only Failed when the request returns. Until it is gone, resuming would still write a new UUID to it. */

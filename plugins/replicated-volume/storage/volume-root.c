@@ -92,6 +92,12 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
         &(ClusterRun){ .argv = CLUSTER_ARGV ("debugfs", "-c", "-R", "ls -p", site->device) }, LIST_TIMEOUT_MS, error);
       if (entries == NULL)
         return FALSE;
+      /* debugfs also succeeds if it cannot open the file system. */
+      if (strstr (entries, "/../") == NULL)
+        return volume_fail (error, CLUSTER_ERROR_NOT_EMPTY,
+                            _ ("'%s' has a damaged file system, so it is not formatted; if its data is not needed, "
+                               "run: cluster volume delete %s"),
+                            site->device, site->id);
       if (strstr (entries, "/" VOLUME_ROOT_LAST_NODE "/") != NULL
           || (keeps_copy && strstr (entries, "/" VOLUME_ROOT_STAMPS "/") != NULL))
         return TRUE;

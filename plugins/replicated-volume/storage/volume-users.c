@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/sysmacros.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -163,11 +164,13 @@ uses_device (const char *task, dev_t device)
 }
 
 /* Uses the first live thread, because a main thread that has exited shows no files. A page fault that waits for the
- * device can lock the list of mappings, so a process that is blocked and cannot be examined counts as a user. */
+ * device can lock the list of mappings, so a process that is blocked and cannot be examined counts as a user.
+ * So does one that waits in sync(2), which holds no file and cannot fail. */
 static Answer
 examine (pid_t pid, dev_t device)
 {
   g_autofree char *pattern = g_strdup_printf ("/proc/%d/task/*", (int) pid);
+  g_autofree char *in_sync = g_strdup_printf ("^%d ", SYS_sync);
   g_auto (glob_t) tasks = { 0 };
   Answer result = ANSWER_NO;
 
@@ -182,8 +185,9 @@ examine (pid_t pid, dev_t device)
       result = ask (uses_device, tasks.gl_pathv[i], device);
       break;
     }
-  for (gsize i = 0; result == ANSWER_NONE && i < tasks.gl_pathc; i++)
-    if (file_matches (tasks.gl_pathv[i], "status", "^State:\\sD"))
+  for (gsize i = 0; result != ANSWER_YES && i < tasks.gl_pathc; i++)
+    if (file_matches (tasks.gl_pathv[i], "status", "^State:\\sD")
+        && (result == ANSWER_NONE || file_matches (tasks.gl_pathv[i], "syscall", in_sync)))
       result = ANSWER_YES;
   return result;
 }
