@@ -3,7 +3,7 @@
 
 # The rows that --record writes, by the name of Cluster Server's figure
 RECORDED = {"ocf_100_s", "memory_empty_mb", "memory_1000_mb", "cpu_managers_percent", "cpu_agents_percent", "stall_3_s", "stall_4_s",
-            "volume_power_s", "volume_move_s", "volume_writes"}
+            "volume_power_s", "volume_move_s", "volume_writes", "volume_file", "volume_file_new", "volume_tunnel"}
 
 
 def at_most(limit):
@@ -16,10 +16,6 @@ def at_least(limit):
 
 def share(part):
     return lambda ours, theirs: theirs is not None and ours <= theirs / part
-
-
-def below_theirs(ours, theirs):
-    return theirs is not None and ours < theirs
 
 
 def at_least_share(part):
@@ -90,9 +86,12 @@ NFS = [
 ]
 
 VOLUMES = [
-    ("Outage in a power cut", "volume_power_s", "volume_power_s", "s", "< Pacemaker", below_theirs),
-    ("Outage in a move", "volume_move_s", "volume_move_s", "s", "< Pacemaker", below_theirs),
-    ("Synced writes, beside Pacemaker's manually configured DRBD", "volume_writes", "volume_writes", "/s", "≥ 95 %", at_least_share(0.95)),
+    ("Outage in a power cut", "volume_power_s", "volume_power_s", "s", "≤ 1/2", share(2)),
+    ("Outage in a move", "volume_move_s", "volume_move_s", "s", "≤ 1/2", share(2)),
+    ("Synced writes, beside the same layers set up manually", "volume_writes", "volume_writes", "/s", "≥ 95 %", at_least_share(0.95)),
+    ("… with only the file, as a share of plain DRBD", None, "volume_file", "%", "", None),
+    ("… likewise, to blocks that were never written", None, "volume_file_new", "%", "", None),
+    ("… with only the tunnel, as a share of plain DRBD", None, "volume_tunnel", "%", "", None),
 ]
 
 DECISION = [

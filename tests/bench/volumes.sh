@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Measures a replicated volume beside a DRBD resource that was set up manually, first for synced writes, and then for the
-# outage of a MariaDB client. Pacemaker runs the manual resource, on the same virtual machines and the same Corosync.
+# Measures a replicated volume beside DRBD resources that were set up manually, first for synced writes, and then for the
+# outage of a MariaDB client. Pacemaker runs the plain resource, on the same virtual machines and the same Corosync.
 #
 #   volumes.sh BUILD_DIRECTORY FIGURES.json [--quick]
 # shellcheck disable=SC2317,SC2119,SC2016 # measure_outages calls the functions by name, and the nodes expand their scripts
@@ -17,43 +17,57 @@ here=$(dirname "$(readlink -f "$0")")/../lab
 rounds=2 write_rounds=20
 [[ " $* " != *" --quick "* ]] || rounds=1 write_rounds=4
 
+# The manual resources r0 to r3: a name, a volume group and a network. The last has the layers of the cluster's volume.
+layers=("plain manual 10.77.3" "file infile 10.77.3" "tunnel manual 10.77.9" "both infile 10.77.9")
+
+make_manual_layers ()
+{
+  on_each 'umask 077; wg genkey | tee /root/bench.key | wg pubkey >/shared/$(hostname).key
+    fallocate -l 400M /var/lib/cluster-pool/manual; loop=$(losetup --find --show --direct-io=on /var/lib/cluster-pool/manual)
+    echo 0 >/sys/block/${loop#/dev/}/queue/discard_max_bytes; vgcreate infile $loop; vgcreate manual /dev/vde
+    sed -i "s/usage-count yes/usage-count no/" /etc/drbd.d/global_common.conf' n1 n2
+  on_each 'own=$(hostname | tr -d n); peer=$((3 - own)); ip link add bench type wireguard
+    wg set bench private-key /root/bench.key listen-port 5499 \
+      peer "$(cat /shared/n$peer.key)" endpoint 10.77.3.$peer:5499 allowed-ips 10.77.9.$peer/32
+    ip address add 10.77.9.$own/24 dev bench; ip link set bench up' n1 n2
+}
+
+# make_manual_drbd NUMBER NAME VOLUME_GROUP NETWORK
 # Its timeouts are those that the cluster gives its own volume, so both notice a power cut equally soon.
 make_manual_drbd ()
 {
-  local timeouts
-
-  timeouts=$(on n1 drbdsetup show --show-defaults all | grep -E '^\s*(ping-int|ping-timeout|timeout|ko-count)\s')
-  cat >"$shared/r0.res" <<END
-resource r0 {
-  device /dev/drbd0; disk /dev/manual/r0; meta-disk internal;
+  cat >"$shared/r$1.res" <<END
+resource r$1 {
+  device /dev/drbd$1; disk /dev/$3/r$1; meta-disk internal;
   disk { fencing resource-and-stonith; }
   net {
 $timeouts
   }
   handlers { fence-peer "/usr/lib/drbd/crm-fence-peer.sh"; after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh"; }
-  on n1 { address 10.77.3.1:7789; }
-  on n2 { address 10.77.3.2:7789; }
+  on n1 { address $4.1:$((7789 + $1)); }
+  on n2 { address $4.2:$((7789 + $1)); }
 }
 END
-  on_each 'cp /shared/r0.res /etc/drbd.d; sed -i "s/usage-count yes/usage-count no/" /etc/drbd.d/global_common.conf
-    vgcreate manual /dev/vde; lvcreate --name r0 --size 160M manual; drbdadm create-md r0; drbdadm up r0; sync' n1 n2
-  on n1 sh -ec 'timeout 120 drbdadm wait-connect r0; drbdadm new-current-uuid --clear-bitmap r0/0; drbdadm primary r0
-    mkfs.ext4 -q -b 4096 -E nodiscard,lazy_itable_init=0,lazy_journal_init=0 /dev/drbd0; mount /dev/drbd0 /mnt'
+  on_each "cp /shared/r$1.res /etc/drbd.d; lvcreate --name r$1 --size 160M $3; drbdadm create-md r$1; drbdadm up r$1; sync" n1 n2
+  on n1 sh -ec "timeout 120 drbdadm wait-connect r$1; drbdadm new-current-uuid --clear-bitmap r$1/0; drbdadm primary r$1
+    mkfs.ext4 -q -b 4096 -E nodiscard,lazy_itable_init=0,lazy_journal_init=0 /dev/drbd$1; mount --mkdir /dev/drbd$1 /mnt/$2"
 }
 
-# The two devices take turns, because the host's speed drifts.
+# The devices take turns, because the host's speed drifts. Appending reaches blocks that the file has only reserved.
 measure_writes ()
 {
   on n1 python3 - $write_rounds <<'END' | while read -r side rate; do echo "$side $rate"; echo "$rate" >>"$work/$side-writes"; done
 import os, sys, time
-sides = [("cluster-server", "/var/lib/mysql/probe"), ("pacemaker", "/mnt/probe")]
-for side, path in sides:
+sides = [("cluster-server", "/var/lib/mysql/probe", 0), ("pacemaker", "/mnt/both/probe", 0)]
+sides += [(name, f"/mnt/{name}/probe", 0) for name in ("plain", "file", "tunnel")]
+sides += [(f"{name}-new", f"/mnt/{name}/log", os.O_APPEND) for name in ("plain", "file")]
+for side, path, appends in sides:
     assert os.major(os.stat(os.path.dirname(path)).st_dev) == 147, f"{path} is not on DRBD"
 for turn in range(int(sys.argv[1])):
-    for side, path in sides[::-1] if turn % 2 else sides:
-        file = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_DSYNC)
+    for side, path, appends in sides[::-1] if turn % 2 else sides:
+        file = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_DSYNC | appends)
         count, start = 0, time.monotonic()
-        while time.monotonic() - start < 2:
+        while time.monotonic() - start < 2 and not (appends and count == 1000):
             count += 1
             os.pwrite(file, b"x" * 4096, count % 256 * 4096)
         print(side, round(count / (time.monotonic() - start)))
@@ -170,7 +184,9 @@ measure_outages ()
 }
 
 median () { sort -n "$work/$1" | awk '{ value[NR] = $1 } END { print (value[int((NR + 1) / 2)] + value[int(NR / 2) + 1]) / 2 }'; }
-figures_of () { echo "\"$1\": {\"volume_power_s\": $(median "$1-power"), \"volume_move_s\": $(median "$1-move"), \"volume_writes\": $(median "$1-writes")}"; }
+share () { awk -v part="$(median "$1-writes")" -v whole="$(median "$2-writes")" 'BEGIN { print 100 * part / whole }'; }
+# figures_of SIDE [MORE]
+figures_of () { echo "\"$1\": {${2:-}\"volume_power_s\": $(median "$1-power"), \"volume_move_s\": $(median "$1-move"), \"volume_writes\": $(median "$1-writes")}"; }
 
 open_vm_lab volumes "$1"
 work=$(mktemp -d)
@@ -181,10 +197,15 @@ await_two_copies shop
 step "synced writes"
 on n3 cluster move shop n1
 await_two_copies shop
-make_manual_drbd
+timeouts=$(on n1 drbdsetup show --show-defaults all | grep -E '^\s*(ping-int|ping-timeout|timeout|ko-count)\s')
+make_manual_layers
+for number in "${!layers[@]}"; do
+  # shellcheck disable=SC2086
+  make_manual_drbd "$number" ${layers[number]}
+done
 measure_writes
-on n1 sh -ec 'rm /var/lib/mysql/probe /mnt/probe; umount /mnt; drbdadm secondary r0'
-on_each 'drbdadm down r0' n2 n1
+on n1 sh -ec 'rm /var/lib/mysql/probe /mnt/plain/probe /mnt/plain/log; umount /mnt/*; drbdadm secondary r0 r1 r2 r3'
+on_each 'drbdadm down r0 r1 r2 r3; rm /etc/drbd.d/r[123].res; ip link delete bench; sync' n2 n1
 
 start_client
 measure_outages cluster-server
@@ -192,4 +213,5 @@ change_to_pacemaker
 measure_outages pacemaker
 remark="Medians of $rounds power cuts, $((rounds * 2)) moves and $write_rounds periods of writes."
 echo "Load average of the host: $(cut -d' ' -f2 /proc/loadavg)"
-echo "{$(figures_of pacemaker), $(figures_of cluster-server), \"remark\": \"$remark\"}" >"$2"
+costs="\"volume_file\": $(share file plain), \"volume_file_new\": $(share file-new plain-new), \"volume_tunnel\": $(share tunnel plain), "
+echo "{$(figures_of pacemaker), $(figures_of cluster-server "$costs"), \"remark\": \"$remark\"}" >"$2"
