@@ -305,7 +305,7 @@
         "local" (since 0.6) if the group stays on the node with that data;
         `check` (s): the health check of the first unit, or "none"; `clone` (b); `harmless-copies` (b);
         `copy-configuration` (b); `with` (o): a group to follow; `primary` (b): follow the primary of that group;
-        `size` (s) and `second-node` (s: its name) for the volume that "replicated" in `data` creates. Paths in `data`
+        `size` (s; by default, the service chooses it) and `second-node` (s: its name) for the volume that "replicated" in `data` creates. Paths in `data`
         are then further directories for that volume, and the units restart once
       @job: always `/`
       @result: `plan` (a{sv}); after an adoption also `revision` (t) and `object` (o), the group

@@ -78,7 +78,7 @@ static void
 changed_cb (AdminAdoptionPage *self)
 {
   gboolean is_replicated = is_kind (self, REPLICATED), is_shared = is_kind (self, SHARED);
-  g_autofree char *needed = NULL;
+  g_autofree char *paths = NULL;
 
   gtk_widget_set_visible (GTK_WIDGET (self->entries[SIZE]), is_replicated);
   gtk_widget_set_visible (GTK_WIDGET (self->second), is_replicated);
@@ -88,10 +88,10 @@ changed_cb (AdminAdoptionPage *self)
                           (is_replicated || is_shared) && self->has_data);
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->entries[PATHS]),
                                  is_shared ? _ ("Mount Points") : _ ("Further Directories"));
-  needed = dup_text (self->entries[is_replicated ? SIZE : PATHS]);
-  admin_wizard_page_changed (
-    ADMIN_WIZARD_PAGE (self),
-    is_replicated || is_shared ? *needed != '\0' : is_kind (self, LOCAL) || is_kind (self, KEPT) || !self->has_data);
+  paths = dup_text (self->entries[PATHS]);
+  admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self), is_shared ? *paths != '\0'
+                                                                 : is_replicated || is_kind (self, LOCAL)
+                                                                     || is_kind (self, KEPT) || !self->has_data);
 }
 
 static void

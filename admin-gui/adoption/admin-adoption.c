@@ -20,7 +20,7 @@ static const char *const controls[][2] = {
   { "--data=none", N_ ("Only these directories") },
   { "--data=local", N_ ("Stay with the data") },
   { "--data=replicated", N_ ("Replicated volume") },
-  { "--size", N_ ("Size, such as 20G") },
+  { "--size", N_ ("Size, such as 20G (Optional)") },
 };
 
 static char *

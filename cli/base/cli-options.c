@@ -128,7 +128,7 @@ static const Option options[] = {
   { "primaries", 0, AT (primaries), CLI_OPTION_CLONE, N_("N"), N_("Promote N instances of the clone to primary") },
   { "data", 0, AT (data), CLI_OPTION_ADOPT, N_("replicated|local|none|DIRECTORY"),
     N_("Let each node keep its own data, copy it to a replicated volume, or move the shared disk that is mounted on DIRECTORY. Can be repeated"), TRUE },
-  { "size", 0, AT (size), CLI_OPTION_ADOPT, N_("SIZE"), N_("The size of the volume for --data=replicated, such as 20G") },
+  { "size", 0, AT (size), CLI_OPTION_ADOPT, N_("SIZE"), N_("The size of the volume for --data=replicated, such as 20G; by default, it follows from the data") },
   { "second-node", 0, AT (second_node), CLI_OPTION_ADOPT, N_("NODE"), N_("The node for the second copy of that volume") },
   { "check", 0, AT (check), CLI_OPTION_ADOPT, N_("CHECK"), N_("Use this URL or command as the first unit's health check, or “none”") },
   { "with", 0, AT (with), CLI_OPTION_ADOPT, N_("GROUP"), N_("Run on the node of this group or, with --primary, of its primary") },

@@ -42,6 +42,12 @@ add_object (CliModel *model, GVariantDict *all, const char *key, const char *nou
   return name == NULL || object != NULL;
 }
 
+static gboolean
+replicates (const CliContext *context)
+{
+  return context->options->data != NULL && g_strv_contains ((const char *const *) context->options->data, "replicated");
+}
+
 /* Returns a floating a{sv}. */
 static GVariant *
 make_options (CliContext *context, gboolean is_plan, GError **error)
@@ -119,7 +125,7 @@ call (CliCommand *command, GVariant *application, GVariant *agreed, GError **err
 
   if (parameters == NULL)
     return NULL;
-  if (agreed != NULL && (application != NULL || context->options->size != NULL))
+  if (agreed != NULL && (application != NULL || replicates (context)))
     reply = cli_adopt_call_with_progress (context, cli_adopt_get_text (agreed, "group"), method, parameters, error);
   else
     reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", method, parameters, "(oa{sv})", error);
@@ -166,7 +172,7 @@ carry_out (CliCommand *command, GVariant *application, GVariant *plan, GError **
   if (may_be_harmless && !context->options->yes && cli_context_may_ask (context))
     context->options->harmless_copies = cli_context_ask (
       context,
-      context->options->size != NULL
+      replicates (context)
         ? _ ("Should the group fail over without fencing, as the warning describes?")
         : _ ("Is it harmless if two nodes run this at the same time? The group then fails over without fencing."),
       NULL);

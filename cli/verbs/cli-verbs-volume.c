@@ -14,7 +14,7 @@ const CliVerb cli_verbs_volume[] = {
   { "volume", "show", NULL, cli_volume_run_show, { GROUP }, 0, NULL,
     N_("Show the volume of a group, and the state of each copy."), "volume show Files" },
   { "volume", "pool", "Cluster.SetAttribute", cli_volume_run_pool, { NODE, TEXT ("VOLUME-GROUP|DISK") }, CHANGE, NULL,
-    N_("Name the LVM volume group or the empty disk in which a node keeps its copies."),
+    N_("Name the LVM volume group or the empty disk in which a node keeps its copies, instead of a file."),
     "volume pool A vg0\nvolume pool B /dev/disk/by-id/wwn-0x5000c500a1b2c3d4" },
   { "volume", "grow", "Resource.SetPrivateProperties", cli_volume_run_grow, { GROUP, TEXT ("SIZE") }, CHANGE, NULL,
     N_("Grow a volume and its file system while they are in use."), "volume grow Files 40G" },

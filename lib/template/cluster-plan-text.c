@@ -36,6 +36,7 @@ static const char *const formats[][2] = {
   { "move", N_("Move group “%s” to %s") },
   { "add-address", N_("Add the address %s on %s") },
   { "create-volume", N_("Create a replicated volume of %s on %s; its traffic is not encrypted") },
+  { "reserve", N_("%s (on %s)") },
   { "open-volume", N_("Use the data of the kept volume “%s” on %s; nothing is copied") },
   { "import", N_("Copy %s from %s to the volume, while the application keeps running") },
   { "last-pass", N_("Stop “%s” on %s for the last pass of the copy, and start it on the volume") },

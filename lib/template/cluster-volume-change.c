@@ -175,17 +175,21 @@ cluster_volume_list_replacement_calls (const ClusterVolumeSource *source,
   return calls;
 }
 
-/* The check of a node gets the owners of the data that the call before it has reported. @previous_output is nullable.
- * Returns a floating a{sv}. */
+/* The check of a node gets the owners of the data and the sector size that the call before it has reported.
+ * @previous_output is nullable. Returns a floating a{sv}. */
 GVariant *
 cluster_volume_complete_input (GVariant *input, GVariant *previous_output)
 {
-  g_autoptr (GVariant) owners =
-    previous_output != NULL ? g_variant_lookup_value (previous_output, "owners", NULL) : NULL;
+  static const char *const keys[] = { "owners", "sector-bytes" };
   g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (input);
 
-  if (owners != NULL)
-    g_variant_dict_insert_value (&all, "owners", owners);
+  for (gsize i = 0; previous_output != NULL && i < G_N_ELEMENTS (keys); i++)
+    {
+      g_autoptr (GVariant) value = g_variant_lookup_value (previous_output, keys[i], NULL);
+
+      if (value != NULL)
+        g_variant_dict_insert_value (&all, keys[i], value);
+    }
   return g_variant_dict_end (&all);
 }
 

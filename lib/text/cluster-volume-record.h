@@ -9,6 +9,8 @@ G_BEGIN_DECLS
 
 #define CLUSTER_VOLUME_TYPE "replicated-volume"
 #define CLUSTER_VOLUME_POOL "volume-pool"
+/* As the Size of a new volume, it lets the service choose. */
+#define CLUSTER_VOLUME_AUTOMATIC_SIZE "auto"
 #define CLUSTER_VOLUME_RECORD_PREFIX "volume."
 #define CLUSTER_VOLUME_PORT_PREFIX "volume-port."
 

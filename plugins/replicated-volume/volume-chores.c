@@ -10,6 +10,7 @@
 
 #define RETRY_INTERVAL (30 * G_TIME_SPAN_SECOND)
 #define TOUCH_INTERVAL (20 * G_TIME_SPAN_SECOND)
+#define POOL_INTERVAL (15 * G_TIME_SPAN_SECOND)
 
 typedef void (*Chore) (VolumeInstance *self, const VolumeSite *site, guint64 size);
 
@@ -86,6 +87,13 @@ test_disks (VolumeInstance *self, const VolumeSite *site)
   self->touch_at = g_get_monotonic_time () + TOUCH_INTERVAL;
 }
 
+static void
+tend_pool (VolumeInstance *self, const VolumeSite *site)
+{
+  volume_pool_tend (site);
+  self->pool_at = g_get_monotonic_time () + POOL_INTERVAL;
+}
+
 static Chore
 choose (VolumeInstance *self, guint64 *size)
 {
@@ -134,5 +142,7 @@ volume_chores_run (VolumeInstance *self)
     chore (self, &site, size);
   else if (is_test_due (self))
     test_disks (self, &site);
+  else if (!g_cancellable_is_cancelled (self->ending) && g_get_monotonic_time () >= self->pool_at)
+    tend_pool (self, &site);
   return chore != NULL;
 }

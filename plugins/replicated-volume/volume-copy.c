@@ -53,7 +53,8 @@ has_new_order (VolumeInstance *self)
          && view->record.slots[view->slot].order > read_note (self, "order");
 }
 
-/* A blank copy in place of a current one would make the other look up to date. */
+/* A blank copy in place of a current one would make the other look up to date. A lost pool file is a failed disk, and
+ * only an order replaces it. */
 static VolumeBacking *
 find_or_create (VolumeInstance *self, guint64 size, GError **error)
 {
@@ -64,6 +65,9 @@ find_or_create (VolumeInstance *self, guint64 size, GError **error)
     return volume_pool_find (&site, error);
   if (!cluster_resource_get_attribute (self->resource, NULL, "volume-pool", &pool, error))
     return NULL;
+  if ((pool == NULL || *pool == '\0') && self->view.record.is_ready
+      && self->view.record.slots[self->view.slot].size != 0)
+    return volume_pool_find (&site, error);
   return volume_pool_provide (&site, pool, size, error);
 }
 

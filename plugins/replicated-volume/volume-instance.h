@@ -53,7 +53,9 @@ typedef struct
   guint64 resized_for;
   gint64 resizing_until;
 
-  gint64 touch_at; /* only the chores use it */
+  /* Only the chores use these. */
+  gint64 touch_at;
+  gint64 pool_at;
 
   /* Only the rounds use these. */
   gboolean has_score;

@@ -131,8 +131,6 @@ add_volume (CsAdoption *self, const char **words)
   g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
   const char **owners = cs_adoption_keep (self, g_new0 (const char *, 2));
 
-  if (*cs_adoption_get_text (options, "size") == '\0')
-    cs_adoption_refuse (self, "size", "%s", _ ("--data=replicated needs the size of the volume, such as --size=20G"));
   if (cs_adoption_get_flag (options, "clone") || g_variant_lookup (options, "with", "&o", NULL))
     cs_adoption_refuse (self, "data", "%s",
                         _ ("A group with a volume runs on the node of its primary copy. Leave out --clone and --with"));
@@ -195,7 +193,7 @@ cs_adoption_judge_local_data (CsAdoption *self)
   if (!may_stay && !is_kept)
     cs_adoption_refuse (
       self, "data",
-      _ ("The data in %s would not reach the other nodes. Add --data=replicated with --size to replicate it, "
+      _ ("The data in %s would not reach the other nodes. Add --data=replicated to replicate it, "
          "--data=DIRECTORY for a shared disk that is mounted there, --data=local to keep the service on this "
          "node, or --data=none if each node may keep its own"),
       list);

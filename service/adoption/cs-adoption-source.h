@@ -13,5 +13,7 @@ typedef struct
 } CsSourceCandidate;
 
 int cs_adoption_choose_source (const CsSourceCandidate *nodes, guint n_nodes);
+guint64 cs_adoption_choose_size (guint64 data, guint64 room);
+char *cs_adoption_format_size (guint64 size);
 
 G_END_DECLS

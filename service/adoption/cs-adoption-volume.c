@@ -5,6 +5,7 @@
 
 #include "cluster-volume-record.h"
 #include "cs-adoption-private.h"
+#include "cs-adoption-source.h"
 #include "cs-attributes.h"
 #include "cs-traits.h"
 #include "cs-volumes.h"
@@ -43,6 +44,34 @@ set_property (CsAdoption *self, const char *name, GVariant *value)
 
   g_variant_dict_insert_value (&properties, name, value);
   self->volume.properties = cs_adoption_hold (self, g_variant_dict_end (&properties));
+}
+
+/* Returns an empty string if the node uses its pool file. */
+static const char *
+get_pool (CsAdoption *self, guint index)
+{
+  CsNode *node = get_node (self, index);
+  const char *pool = node != NULL ? cs_attributes_get (self->model, node->id, CLUSTER_VOLUME_POOL) : NULL;
+
+  return pool != NULL ? pool : "";
+}
+
+static gboolean
+lacks_size (CsAdoption *self)
+{
+  const char *size = cs_adoption_get_text (self->volume.properties, "Size");
+
+  return *size == '\0' || g_str_equal (size, CLUSTER_VOLUME_AUTOMATIC_SIZE);
+}
+
+/* Returns a figure from the latest check of a node, or 0. */
+static guint64
+get_bytes (CsAdoption *self, guint index, const char *key)
+{
+  guint64 bytes = 0;
+
+  g_variant_lookup (self->nodes[index].space->output, key, "t", &bytes);
+  return bytes;
 }
 
 /* Returns NULL if this node has no module for volumes. */
@@ -181,13 +210,16 @@ static void
 check_node (CsAdoption *self, guint index, GVariant *peer)
 {
   g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (self->volume.properties);
-  CsNode *node = get_node (self, index);
-  const char *pool = node != NULL ? cs_attributes_get (self->model, node->id, CLUSTER_VOLUME_POOL) : NULL;
   g_autoptr (GVariant) accounts = peer != NULL && index == 1 ? g_variant_lookup_value (peer, "owners", NULL) : NULL;
+  guint sector_size;
 
+  if (lacks_size (self))
+    g_variant_dict_remove (&input, "Size");
+  if (peer != NULL && index == 1 && g_variant_lookup (peer, "sector-bytes", "u", &sector_size))
+    g_variant_dict_insert (&input, "sector-bytes", "u", sector_size);
   if (accounts != NULL)
     g_variant_dict_insert_value (&input, "owners", accounts);
-  g_variant_dict_insert (&input, "pool", "s", pool != NULL ? pool : "");
+  g_variant_dict_insert (&input, "pool", "s", get_pool (self, index));
   g_variant_dict_insert (&input, "node", "s", self->nodes[index].name);
   g_variant_dict_insert (&input, "is-kept", "b", self->volume.is_kept);
   g_variant_dict_insert (&input, "is-source", "b", peer != NULL && index == 0 && !self->volume.is_kept);
@@ -232,18 +264,19 @@ move_node (CsAdoption *self, const char *name, guint place)
                       name);
 }
 
-/* A node without problems comes first, then one that has the units, and then the one with the most space. */
+/* A node without problems comes first, then one that names a pool, one that has the units, and the one with the most
+ * space. */
 static guint64
 rank_node (CsAdoption *self, guint index)
 {
   const CsAdoptionNode *node = &self->nodes[index];
-  guint64 free_bytes = 0, rank = is_available (self, index) ? 4 : 0;
+  guint64 rank = is_available (self, index) ? 8 : 0;
 
-  g_variant_lookup (node->space->output, "free-bytes", "t", &free_bytes);
-  rank += cs_adoption_get_entries (self, node->space->output, "problems")[0] == NULL ? 2 : 0;
+  rank += cs_adoption_get_entries (self, node->space->output, "problems")[0] == NULL ? 4 : 0;
+  rank += *get_pool (self, index) != '\0' ? 2 : 0;
   rank +=
     self->n_units > 0 && g_str_equal (cs_adoption_get_text (node->units[0]->output, "load-state"), "loaded") ? 1 : 0;
-  return rank << 60 | free_bytes >> 4;
+  return rank << 60 | get_bytes (self, index, "free-bytes") >> 4;
 }
 
 static const char *
@@ -267,6 +300,19 @@ choose_second (CsAdoption *self)
   return named != NULL ? named : self->nodes[best].name;
 }
 
+/* A kept volume has its size already. A node of release 0.5 reports only data-bytes. */
+static void
+choose_size (CsAdoption *self)
+{
+  guint64 kept = MAX (g_ascii_strtoull (cs_adoption_read_record (self, "size0"), NULL, 10),
+                      g_ascii_strtoull (cs_adoption_read_record (self, "size1"), NULL, 10));
+  guint64 data = MAX (get_bytes (self, 0, "space-bytes"), get_bytes (self, 0, "data-bytes"));
+  guint64 room = MIN (get_bytes (self, 0, "free-bytes"), get_bytes (self, 1, "free-bytes"));
+  guint64 size = self->volume.is_kept && kept != 0 ? kept : cs_adoption_choose_size (data, room);
+
+  set_property (self, "Size", g_variant_new_take_string (cs_adoption_format_size (size)));
+}
+
 /* Leaves only @source and a second node in the adoption, and checks the pair. Returns FALSE if it has answered the
  * request with a refusal, which may be an earlier one. */
 gboolean
@@ -287,6 +333,8 @@ cs_adoption_place_volume (CsAdoption *self, const char *source)
   for (guint i = 0; i < self->n_nodes && self->volume.port == 0; i++)
     g_variant_lookup (self->nodes[i].space->output, "port", "u", &self->volume.port);
   self->n_nodes = 2;
+  if (lacks_size (self))
+    choose_size (self);
   set_property (self, "Source", g_variant_new_string (source));
   first_answer = self->nodes[0].space->output;
   check_node (self, 0, self->nodes[1].space->output);
@@ -352,6 +400,10 @@ cs_adoption_judge_volume (CsAdoption *self)
     refuse_overlap (self, type->resources->pdata[i]);
   for (guint i = 0; i < self->n_nodes; i++)
     {
+      const char *reservation = cs_adoption_get_text (self->nodes[i].space->output, "reservation");
+
+      if (*reservation != '\0')
+        cs_adoption_add_step (self, "reserve", reservation, i);
       CS_EACH_ENTRY (problem, self, self->nodes[i].space->output, "problems")
         cs_adoption_refuse (self, "data", _ ("Node “%s” cannot hold the volume: %s"), self->nodes[i].name,
                             cs_adoption_get_text (*problem, "message"));

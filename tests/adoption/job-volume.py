@@ -28,7 +28,6 @@ def adopt(screen, lab):
     wizard.next("Settings")
     screen.keys("Tab")  # an entry row does not announce its focus
     wizard.press("space", "Replicated volume")
-    wizard.fill("Size", "1G")
     wizard.fill("Pool of n1", "vg0")
     wizard.fill("Pool of n2", "full")
     wizard.next("Review")
@@ -38,7 +37,7 @@ def adopt(screen, lab):
     wizard.wait_for_step("Settings")
     wizard.fill("Pool of n2", "vg1")
     wizard.next("Review")
-    assert "Create a replicated volume of 1G on n1, n2" in wizard.find("• Create ").get_name()
+    assert "Create a replicated volume of 1408M on n1, n2" in wizard.find("• Create ").get_name()
     assert "vg1" in lab.on("n1", "cluster", "node", "show", "n2", "-g", "Attributes")
 
     (lab.shared / "slow").touch()

@@ -46,8 +46,8 @@ is_alive (ClusterResource *resource, GError **error)
   g_autofree char *path = g_strconcat ("/shared/volume.", name, NULL), *key = g_path_get_basename (path);
   gboolean is_source = g_str_equal (source, cluster_resource_get_node_name (resource)), is_ready = exists (path);
   gboolean is_copied = is_source && !exists ("/shared/slow") && !exists ("/shared/fail-copy");
-  g_autofree char *record =
-    g_strdup_printf ("format=1 port=7700 phase=%s current=n1/n2 node0=n1 node1=n2", is_ready ? "ready" : "new");
+  g_autofree char *record = g_strdup_printf (
+    "format=1 port=7700 phase=%s current=n1/n2 node0=n1 node1=n2 size0=1073741824", is_ready ? "ready" : "new");
 
   if (is_source)
     cluster_resource_set_attribute (resource, "", key, record, CLUSTER_ATTRIBUTE_PERMANENT, NULL);
@@ -100,18 +100,21 @@ get_role (ClusterResource *resource, GError **error)
 static ClusterResourceResult
 control_type (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  const char *pool = "", *peer = "";
+  const char *pool = "", *peer = "", *size = "";
   guint port = 0;
 
   g_variant_lookup (input, "pool", "&s", &pool);
   g_variant_lookup (input, "peer", "&s", &peer);
   g_variant_lookup (input, "port", "u", &port);
+  g_variant_lookup (input, "Size", "&s", &size);
   if (g_str_equal (pool, "full"))
     *output = g_variant_new_parsed ("{'problems': <[{'message': <'The pool is full'>}]>}");
   else if (g_str_equal (verb, "check-create") && *peer != '\0' && port != 7700)
     *output = g_variant_new_parsed ("{'problems': <[{'message': <'The foreseen port is not checked'>}]>}");
+  else if (g_str_equal (verb, "check-create") && *peer != '\0')
+    *output = g_variant_new_parsed ("{'reservation': %v}", g_variant_new_printf ("Reserve %s in a file", size));
   else if (g_variant_lookup (input, "attributes", "@a{ss}", NULL))
-    *output = g_variant_new_parsed ("{'port': <@u 7700>}");
+    *output = g_variant_new_parsed ("{'port': <@u 7700>, 'space-bytes': <@t 1000000>, 'free-bytes': <@t 3000000000>}");
   else
     *output = g_variant_new ("a{sv}", NULL);
   return CLUSTER_RESOURCE_DONE;

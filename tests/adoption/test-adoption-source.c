@@ -30,6 +30,32 @@ START_TEST (the_source_is_chosen_only_if_it_is_clear)
 }
 END_TEST
 
+/* In MiB */
+static const struct
+{
+  guint64 data;
+  guint64 room;
+  const char *size;
+} sizes[] = {
+  { 0, 100 << 10, "1G" },
+  { 150, 100 << 10, "2G" },
+  { 10 << 10, 100 << 10, "21G" },
+  { 10 << 10, 31 << 10, "15G" },    /* half of the room */
+  { 10 << 10, 16 << 10, "13760M" }, /* the data needs more than half */
+  { 150, 1000, "448M" },
+  { 150, 0, "320M" }, /* the node's check refuses it */
+  { 4 << 20, 100 << 20, "8193G" },
+};
+
+START_TEST (the_size_follows_from_the_data_and_the_room)
+{
+  g_autofree char *size =
+    cs_adoption_format_size (cs_adoption_choose_size (sizes[_i].data << 20, sizes[_i].room << 20));
+
+  ck_assert_str_eq (size, sizes[_i].size);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -39,6 +65,7 @@ main (void)
   int n_failed;
 
   tcase_add_loop_test (tcase, the_source_is_chosen_only_if_it_is_clear, 0, G_N_ELEMENTS (cases));
+  tcase_add_loop_test (tcase, the_size_follows_from_the_data_and_the_room, 0, G_N_ELEMENTS (sizes));
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);

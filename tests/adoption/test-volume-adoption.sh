@@ -47,8 +47,12 @@ for node in n1 n2; do
 done
 process=$(process_of_service n1 wiki)
 
+step "the cluster chooses the size"
+says 0 'Reserve 1408M in a file \(on n1.*volume of 1408M on n1, n2' adopt wiki --data=replicated --plan
+says 0 'volume of 1408M on n1, n2' group create wiki --template=service --plan \
+  --set={unit=wiki,storage-type=replicated,directory=/srv/wiki,source=n1}
+
 step "refusals"
-says 5 'needs the size' adopt wiki --data=replicated
 says 5 'need --data=replicated' adopt wiki --data=none --size=1G
 says 5 'Name one other node' "${adopt[@]}" --second-node=n1
 says 5 'n9.* cannot hold' "${adopt[@]}" --second-node=n9
@@ -101,7 +105,8 @@ on n1 sh -ec 'systemctl daemon-reload; echo stale >/srv/wiki/index.html; systemc
 says 5 'would hide' "${adopt[@]}"
 on n1 systemctl stop wiki
 says 0 'kept volume' group create wiki --template=service \
-  --set={unit=wiki,storage-type=replicated,size=1G,directory=/srv/wiki,address=10.77.1.101}
+  --set={unit=wiki,storage-type=replicated,directory=/srv/wiki,address=10.77.1.101}
+says 0 'Size[ :=]+1G' resource show wiki-volume
 within 20 serves 10.77.1.101 n1
 says 0 '' offline wiki
 says 0 '' group delete wiki --destroy --yes

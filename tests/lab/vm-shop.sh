@@ -4,6 +4,7 @@
 # shellcheck disable=SC2154,SC2034,SC2119,SC2120
 
 address=10.77.1.101
+group=shop
 replication_cable=2
 client_pid=
 
@@ -18,14 +19,14 @@ make_mariadb ()
     create user lab; grant all on lab.* to lab'
 }
 
+# The pools are files, on ext4 and on XFS. Those have a disk of their own, so that a test can make it fail.
 make_shop ()
 {
-  local node
-
   prepared mariadb
-  for node in n1 n2; do
-    on n1 cluster volume pool $node /dev/vdd
-  done
+  on n1 mkfs.ext4 -q -E lazy_itable_init=0 /dev/vdd 4G
+  on n2 mkfs.xfs -q -d size=4g /dev/vdd
+  on_each 'mkdir /var/lib/cluster-pool; echo /dev/vdd /var/lib/cluster-pool auto defaults >>/etc/fstab
+    mount /var/lib/cluster-pool' n1 n2
   on n1 cluster group create shop --template=mariadb --set=address=$address --set=storage-type=replicated \
     --set=size=160M --set=volume-network=10.77.3.0/24 --set=second-node=n2
   await_two_copies shop
@@ -93,13 +94,13 @@ run_steps ()
     "try_$name"
     await_commits
     await_drbd "$(serving_node)" 'Connected.*UpToDate/UpToDate'
-    await_two_copies shop
+    await_two_copies $group
     check_commits
     echo "The longest outage was $(longest_outage "$count") s."
   done
 }
 
-try_move () { on n3 cluster move shop "$secondary"; await_commits "$secondary"; }
+try_move () { on n3 cluster move $group "$secondary"; await_commits "$secondary"; }
 
 # limit_replication RATE: slows down the traffic from $primary to $secondary.
 limit_replication () { on "$primary" tc qdisc replace dev eth$replication_cable root tbf rate "$1" burst 64k latency 200ms; }

@@ -75,6 +75,11 @@ volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
   return TRUE;
 }
 
+void
+volume_pool_tend (const VolumeSite *site)
+{
+}
+
 gboolean
 volume_pool_replace (const VolumeSite *site, const char *pool, guint64 size, GError **error)
 {

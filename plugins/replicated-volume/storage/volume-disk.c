@@ -5,7 +5,10 @@
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <glob.h>
+#include <linux/fs.h>
 #include <string.h>
+#include <sys/file.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
@@ -77,4 +80,37 @@ volume_disk_check_empty (const char *path, guint64 *size, GError **error)
     _ (
       "the disk '%s' is not empty (%s); name another, or erase its signatures and its first MiB if you do not need its data"),
     path, *signatures != '\0' ? signatures : _ ("unknown data"));
+}
+
+guint
+volume_disk_get_sector_size (const char *path)
+{
+  int fd = open (path, O_RDONLY | O_NONBLOCK | O_CLOEXEC), size = 0;
+
+  if (fd < 0)
+    return 0;
+  ioctl (fd, BLKSSZGET, &size);
+  close (fd);
+  return size;
+}
+
+VolumeLock
+volume_lock_take (const char *path, int flags, GError **error)
+{
+  int fd = open (path, O_RDONLY | O_CLOEXEC | flags, 0600);
+
+  if (fd >= 0 && TEMP_FAILURE_RETRY (flock (fd, LOCK_EX)) == 0)
+    return fd;
+  volume_fail_on_path (error, path);
+  if (fd >= 0)
+    close (fd);
+  return -1;
+}
+
+/* A process that another thread has just forked shares the descriptor, so closing it is not enough. */
+void
+volume_lock_release (VolumeLock lock)
+{
+  flock (lock, LOCK_UN);
+  close (lock);
 }

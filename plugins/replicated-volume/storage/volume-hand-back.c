@@ -9,6 +9,7 @@
 #include "cluster-hand-back.h"
 #include "mount-durability.h"
 #include "volume-hand-back.h"
+#include "volume-pool-file.h"
 #include "volume-pool.h"
 #include "volume-root.h"
 #include "volume-tool.h"
@@ -68,19 +69,23 @@ install_unit (const VolumeSite *site, const char *device, GError **error)
 {
   g_autofree char *root = volume_root_build_path (site, NULL, NULL);
   g_autofree char *file = build_unit_path (site, UNITS), *link = build_unit_path (site, WANTS);
-  g_autoptr (GString) unit = g_string_new (NULL), device_unit = g_string_new (device + 1);
+  g_autofree char *attach = volume_pool_file_build_command (VOLUME_POOL_FILE);
+  g_autoptr (GString) unit = g_string_new (NULL);
 
-  g_string_replace (device_unit, "-", "\\x2d", 0);
-  g_string_replace (device_unit, "+", "\\x2b", 0);
-  g_string_replace (device_unit, "/", "-", 0);
   g_string_append_printf (unit,
                           "[Unit]\nDescription=Mount the former replicated volume %s\nDefaultDependencies=no\n"
-                          "Wants=%s.device\nAfter=%s.device local-fs.target\n"
+                          "After=local-fs.target systemd-udevd.service systemd-udev-trigger.service\n"
                           "Before=sysinit.target systemd-tmpfiles-setup.service\nConditionPathIsMountPoint=!%s\n\n"
-                          "[Service]\nType=oneshot\nRemainAfterExit=yes\n"
+                          "[Service]\nType=oneshot\nRemainAfterExit=yes\n",
+                          device, root);
+  /* Both may fail, because the pool can move to a disk later, which udev activates. */
+  if (access (VOLUME_POOL_FILE, F_OK) == 0)
+    g_string_append_printf (unit, "ExecStart=-:%s\nExecStart=-lvm lvchange --activate=y %s\n", attach, device);
+  g_string_append_printf (unit,
+                          "ExecStart=udevadm wait --timeout=90 %s\n"
                           "ExecStart=-e2fsck -p %s\n"
                           "ExecStart=mount -t ext4 -o X-mount.mkdir=0700 %s %s\n",
-                          device, device_unit->str, device_unit->str, root, device, device, root);
+                          device, device, device, root);
   append_binds (unit, site);
   g_string_append (unit, "\n[Install]\nWantedBy=sysinit.target\n");
   if (g_mkdir_with_parents (WANTS, 0755) != 0 || (symlink (file, link) != 0 && errno != EEXIST))

@@ -2,12 +2,17 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <glob.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
 
 #include "cluster-run.h"
 #include "volume-lvm.h"
+#include "volume-pool-file.h"
 
 #define LVM_TIMEOUT_MS 120000
+#define DRBD_MAJOR 147
 #define COLUMNS "lv_time,lv_path,vg_name,lv_size,lv_active_locally,lv_device_open,lv_tags"
 
 enum
@@ -20,11 +25,28 @@ enum
   COLUMN_TAGS,
 };
 
+/* LVM reads a device if any of its names is accepted, as by a site's rule "a|.*|". */
+static char *
+build_rejections (void)
+{
+  GString *rules = g_string_new ("\"r|^/dev/drbd|\", \"r|^/dev/block/" G_STRINGIFY (DRBD_MAJOR) ":|\"");
+  glob_t links = { 0 };
+  struct stat info;
+
+  glob ("/dev/disk/*/*", GLOB_NOSORT, NULL, &links);
+  for (gsize i = 0; i < links.gl_pathc; i++)
+    if (stat (links.gl_pathv[i], &info) == 0 && major (info.st_rdev) == DRBD_MAJOR)
+      g_string_append_printf (rules, ", \"r|^%s$|\"",
+                              g_strcanon (links.gl_pathv[i], G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "/_-", '.'));
+  globfree (&links);
+  return g_string_free (rules, FALSE);
+}
+
 /* LVM reads every device, and would hang on a suspended volume. The site's own filter still applies. */
 static char *
 build_filter (void)
 {
-  g_autofree char *printed = NULL;
+  g_autofree char *printed = NULL, *rejections = build_rejections ();
   char *rules = NULL;
 
   printed = cluster_run_for_output (&(ClusterRun){ .argv = CLUSTER_ARGV ("lvm", "lvmconfig", "devices/global_filter") },
@@ -33,7 +55,7 @@ build_filter (void)
     rules = strchr (printed, '"');
   if (rules != NULL)
     strrchr (rules, '"')[1] = '\0';
-  return g_strdup_printf ("devices { global_filter = [ \"r|^/dev/drbd|\"%s%s ] }", rules != NULL ? ", " : "",
+  return g_strdup_printf ("devices { global_filter = [ %s%s%s ] }", rejections, rules != NULL ? ", " : "",
                           rules != NULL ? rules : "");
 }
 
@@ -129,9 +151,14 @@ volume_lvm_report (const char *command, const char *columns, GError **error)
 GPtrArray *
 volume_lvm_list (GError **error)
 {
-  g_autoptr (GPtrArray) rows = volume_lvm_report ("lvs", COLUMNS, error);
-  GPtrArray *list = rows != NULL ? g_ptr_array_new_with_free_func (stored_free) : NULL;
+  g_autoptr (GPtrArray) rows = NULL;
+  g_autofree char *loop = NULL;
+  GPtrArray *list;
 
+  /* A file that cannot be attached is like a missing disk. */
+  volume_pool_file_attach (VOLUME_POOL_FILE, &loop, NULL);
+  rows = volume_lvm_report ("lvs", COLUMNS, error);
+  list = rows != NULL ? g_ptr_array_new_with_free_func (stored_free) : NULL;
   for (guint i = 0; rows != NULL && i < rows->len; i++)
     {
       char **row = rows->pdata[i];

@@ -30,7 +30,7 @@ typedef struct
 gboolean volume_lvm_run (const char *const *argv, GError **error);
 /* Returns a GStrv for each row of pvs, vgs or lvs, in the order of the first column. Sizes are in bytes. */
 GPtrArray *volume_lvm_report (const char *command, const char *columns, GError **error);
-/* Returns each VolumeStored of this node, oldest first. */
+/* Returns each VolumeStored of this node, oldest first. It attaches the pool file, if there is one. */
 GPtrArray *volume_lvm_list (GError **error);
 /* Returns this node's copy of the volume @id, or NULL. */
 VolumeStored *volume_lvm_pick (GPtrArray *list, const char *id);

@@ -3,45 +3,24 @@
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
-#include <sys/stat.h>
+#include <unistd.h>
 
+#include "cluster-resource-attributes.h"
+#include "cluster-resource-health.h"
 #include "cluster-run.h"
-#include "volume-disk.h"
+#include "cluster-volume-record.h"
 #include "volume-lvm.h"
 #include "volume-pool.h"
+#include "volume-space.h"
 
 #define MIB ((guint64) 1 << 20)
 #define SIZE_MIN_BYTES (32 * MIB)
 #define SIZE_MAX_BYTES ((guint64) 1 << 50) /* DRBD's limit */
-/* LVM's defaults */
-#define DISK_OVERHEAD MIB
-#define DISK_EXTENT (4 * MIB)
-/* A physical volume has no tags until it is in a group, so its UUID shows that the cluster has created it. */
-#define OWN_UUID_PREFIX "Cluste-rVol-"
 /* Free extents may hold the signatures of a removed volume. */
 #define LVCREATE "lvcreate", "--yes", "--type=linear", "--zero=y", "--wipesignatures=y"
 
-typedef struct
-{
-  char *group; /* NULL: the disk has none yet */
-  gboolean is_labeled;
-  guint64 free_bytes;
-  guint64 extent;
-} Pool;
-
-/* Two volumes may be created on the same empty disk at once. */
-static GMutex creation_lock;
-
-static void
-pool_clear (Pool *self)
-{
-  g_free (self->group);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Pool, pool_clear)
-
 static guint64
-round_up (const Pool *pool, guint64 size)
+round_up (const VolumeSpace *pool, guint64 size)
 {
   return (size + pool->extent - 1) / pool->extent * pool->extent;
 }
@@ -55,7 +34,7 @@ measure_metadata (guint64 size)
 
 /* The space that the pool must add to @stored, which may be NULL */
 static guint64
-measure (const Pool *pool, const VolumeStored *stored, guint64 size)
+measure (const VolumeSpace *pool, const VolumeStored *stored, guint64 size)
 {
   guint64 data = round_up (pool, size), metadata = round_up (pool, measure_metadata (size));
 
@@ -69,128 +48,43 @@ format_bytes (guint64 size)
 }
 
 static gboolean
-read_group (Pool *self, const char *name, GError **error)
+read_pool (VolumeSpace *self, const char *pool, const VolumeStored *stored, guint64 size, GError **error)
 {
-  g_autoptr (GPtrArray) rows = volume_lvm_report ("vgs", "vg_name,vg_free,vg_attr,vg_extent_size", error);
-
-  for (guint i = 0; rows != NULL && i < rows->len; i++)
-    {
-      char **row = rows->pdata[i];
-
-      if (!g_str_equal (row[0], name))
-        continue;
-      if (!g_pattern_match_simple ("w?--?-*", row[2]))
-        return volume_fail (
-          error, CLUSTER_ERROR_INVALID_STATE,
-          _ ("the volume group '%s' is read-only, exported or shared, or lacks a disk; for details, run: vgs %s"), name,
-          name);
-      self->group = g_strdup (name);
-      self->extent = MAX (g_ascii_strtoull (row[3], NULL, 10), 1);
-      self->free_bytes = g_ascii_strtoull (row[1], NULL, 10);
-      return TRUE;
-    }
-  return rows != NULL
-         && volume_fail (
-           error, CLUSTER_ERROR_INVALID_ARGUMENT,
-           _ ("this node has no volume group '%s'; name one that vgs lists, or the path of an empty disk"), name);
-}
-
-static gboolean
-is_same_disk (const char *one, const char *other)
-{
-  struct stat a, b;
-
-  return stat (one, &a) == 0 && stat (other, &b) == 0 && S_ISBLK (a.st_mode) && S_ISBLK (b.st_mode)
-         && a.st_rdev == b.st_rdev;
-}
-
-static gboolean
-read_disk (Pool *self, const char *path, GError **error)
-{
-  g_autoptr (GPtrArray) rows = volume_lvm_report ("pvs", "pv_name,pv_uuid,vg_name,pv_size", error);
-  guint64 size = 0;
-
-  for (guint i = 0; rows != NULL && i < rows->len; i++)
-    {
-      char **row = rows->pdata[i];
-
-      if (!is_same_disk (row[0], path))
-        continue;
-      self->is_labeled = g_str_has_prefix (row[1], OWN_UUID_PREFIX);
-      if (*row[2] != '\0' && self->is_labeled)
-        return read_group (self, row[2], error);
-      if (*row[2] != '\0')
-        return volume_fail (error, CLUSTER_ERROR_NOT_EMPTY,
-                            _ ("the disk '%s' belongs to the volume group '%s'; name that group to use its free space"),
-                            path, row[2]);
-      size = g_ascii_strtoull (row[3], NULL, 10);
-    }
-  if (rows == NULL || (!self->is_labeled && !volume_disk_check_empty (path, &size, error)))
-    return FALSE;
-  self->extent = DISK_EXTENT;
-  self->free_bytes = (size - MIN (size, DISK_OVERHEAD)) / DISK_EXTENT * DISK_EXTENT;
-  return TRUE;
-}
-
-static gboolean
-check_room (const char *pool, guint64 available, guint64 needed, GError **error)
-{
-  g_autofree char *has = g_format_size_full (available, G_FORMAT_SIZE_IEC_UNITS),
-                  *lacks = g_format_size_full (needed - available, G_FORMAT_SIZE_IEC_UNITS);
-
-  return needed <= available
-         || volume_fail (
-           error, CLUSTER_ERROR_STORAGE_FULL,
-           _ (
-             "the pool '%s' has %s free, which is %s too little; choose a smaller size, delete a kept volume, or add a disk with vgextend"),
-           pool, has, lacks);
-}
-
-static gboolean
-read_pool (Pool *self, const char *pool, const VolumeStored *stored, guint64 size, GError **error)
-{
-  if (stored != NULL)
-    pool = stored->group;
-  if (pool == NULL || *pool == '\0')
-    return volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                        _ ("this node has no pool for volumes; run: cluster volume pool NODE VOLUME-GROUP-OR-DISK"));
-  if (!(*pool == '/' ? read_disk (self, pool, error) : read_group (self, pool, error)))
+  if (!volume_space_read (self, stored != NULL ? stored->group : pool, error))
     return FALSE;
   if (size > 0 && stored != NULL && round_up (self, size) < stored->size
       && !volume_lvm_has_tag (stored, VOLUME_TAG_INCOMPLETE))
     return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
                         _ ("a volume cannot shrink; choose a size of at least %uM"), (guint) (stored->size / MIB));
-  return size == 0 || check_room (pool, self->free_bytes, measure (self, stored, size), error);
+  return size == 0 || volume_space_check (self, measure (self, stored, size), error);
 }
 
-/* Without --yes, LVM too refuses a disk that has a signature. */
-static gboolean
-create_group (Pool *self, const char *disk, GError **error)
+/* Returns the volume group, which then has room for a copy of @size in place of @stored (nullable). */
+static char *
+reserve (const char *pool_name, const VolumeStored *stored, guint64 size, GError **error)
 {
-  g_autofree char *uuid =
-    g_strdup_printf (OWN_UUID_PREFIX "%08x%08x%06x", g_random_int (), g_random_int (), g_random_int () >> 8);
+  g_auto (VolumeSpace) pool = { 0 };
 
-  self->group = g_strdup_printf ("cluster_%06x", g_random_int () >> 8);
-  return (self->is_labeled
-          || volume_lvm_run (CLUSTER_ARGV ("pvcreate", "--norestorefile", "--uuid", uuid, disk), error))
-         && volume_lvm_run (CLUSTER_ARGV ("vgcreate", self->group, disk), error);
+  return read_pool (&pool, pool_name, stored, size, error)
+           ? volume_space_reserve (stored != NULL ? stored->group : pool_name, measure (&pool, stored, size), error)
+           : NULL;
 }
 
 static gboolean
-create_volume (const VolumeSite *site, const char *pool_name, guint64 size, GError **error)
+create_volume (const VolumeSite *site, const char *pool, guint64 size, GError **error)
 {
   g_autofree char *name = g_strdup_printf ("cluster-%.24s-%06x", site->id, g_random_int () >> 8);
   g_autofree char *tag = g_strconcat (VOLUME_TAG_ID, site->id, NULL), *bytes = format_bytes (size);
-  g_auto (Pool) pool = { 0 };
+  g_autofree char *group = reserve (pool, NULL, size, error);
 
-  if (!read_pool (&pool, pool_name, NULL, size, error)
-      || (pool.group == NULL && !create_group (&pool, pool_name, error)))
+  if (group == NULL)
     return FALSE;
   /* LVM reserves several names with an underscore. */
   g_strdelimit (name, "_", '-');
-  cluster_resource_log (site->resource, G_LOG_LEVEL_MESSAGE, _ ("creating the logical volume %s/%s"), pool.group, name);
+  cluster_resource_log (site->resource, G_LOG_LEVEL_MESSAGE, _ ("creating the logical volume %s/%s"), group, name);
+  volume_tool_report (site, _ ("creating the logical volume"));
   return volume_lvm_run (CLUSTER_ARGV (LVCREATE, bytes, "--name", name, "--addtag", tag, "--addtag", VOLUME_TAG_BLANK,
-                                       "--addtag", VOLUME_TAG_INCOMPLETE, pool.group),
+                                       "--addtag", VOLUME_TAG_INCOMPLETE, group),
                          error);
 }
 
@@ -220,11 +114,16 @@ static VolumeStored *
 require (const VolumeSite *site, GPtrArray *list, GError **error)
 {
   VolumeStored *stored = list != NULL ? volume_lvm_pick (list, site->id) : NULL;
+  g_autofree char *loop = NULL;
 
-  if (list != NULL && stored == NULL)
+  if (list == NULL || stored != NULL || error == NULL || !volume_pool_file_attach (VOLUME_POOL_FILE, &loop, error))
+    return stored;
+  if (loop == NULL && access (VOLUME_POOL_DIRECTORY, F_OK) == 0)
+    volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("the pool file %s is missing"), VOLUME_POOL_FILE);
+  else
     volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                 _ ("this node has no copy of the volume; check the disks of its pool"));
-  return stored;
+                 _ ("this node has no copy of the volume; check the disks or the file of its pool"));
+  return NULL;
 }
 
 static VolumeBacking *
@@ -251,6 +150,7 @@ remove_tag (const VolumeSite *site, const char *tag, GError **error)
   g_autoptr (GPtrArray) list = volume_lvm_list (error);
   const VolumeStored *stored = require (site, list, error);
 
+  volume_tool_report (site, _ ("marking the logical volume"));
   return stored != NULL
          && (!volume_lvm_has_tag (stored, tag)
              || volume_lvm_run (CLUSTER_ARGV ("lvchange", "--deltag", tag, stored->path), error));
@@ -296,8 +196,8 @@ volume_pool_find (const VolumeSite *site, GError **error)
 VolumeBacking *
 volume_pool_provide (const VolumeSite *site, const char *pool, guint64 size, GError **error)
 {
-  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&creation_lock);
-  g_autoptr (GPtrArray) list = volume_lvm_list (error);
+  g_auto (VolumeLock) lock = volume_space_lock (error);
+  g_autoptr (GPtrArray) list = lock >= 0 ? volume_lvm_list (error) : NULL;
   const VolumeStored *stored = require (site, list, NULL);
 
   if (stored != NULL)
@@ -320,14 +220,15 @@ volume_pool_mark_imported (const VolumeSite *site, GError **error)
 gboolean
 volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
 {
-  g_autoptr (GPtrArray) list = volume_lvm_list (error);
+  g_auto (VolumeLock) lock = volume_space_lock (error);
+  g_autoptr (GPtrArray) list = lock >= 0 ? volume_lvm_list (error) : NULL;
   const VolumeStored *stored = require (site, list, error);
-  g_auto (Pool) pool = { 0 };
+  g_autofree char *group = NULL;
 
   if (stored == NULL || stored->size >= size)
     return stored != NULL;
-  return read_pool (&pool, NULL, stored, size, error)
-         && extend (stored->metadata_path, stored->metadata_size, measure_metadata (size), error)
+  group = reserve (NULL, stored, size, error);
+  return group != NULL && extend (stored->metadata_path, stored->metadata_size, measure_metadata (size), error)
          && extend (stored->path, stored->size, size, error);
 }
 
@@ -335,10 +236,10 @@ volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
 gboolean
 volume_pool_replace (const VolumeSite *site, const char *pool_name, guint64 size, GError **error)
 {
-  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&creation_lock);
-  g_autoptr (GPtrArray) list = volume_lvm_list (error);
+  g_auto (VolumeLock) lock = volume_space_lock (error);
+  g_autoptr (GPtrArray) list = lock >= 0 ? volume_lvm_list (error) : NULL;
   VolumeStored *stored = require (site, list, NULL);
-  g_auto (Pool) pool = { 0 };
+  g_auto (VolumeSpace) pool = { 0 };
 
   if (list == NULL || !read_pool (&pool, pool_name, NULL, 0, error))
     return FALSE;
@@ -352,16 +253,49 @@ volume_pool_replace (const VolumeSite *site, const char *pool_name, guint64 size
       volume_lvm_run (CLUSTER_ARGV ("lvchange", "--addtag", VOLUME_TAG_REPLACED, stored->path), NULL);
       g_ptr_array_remove (list, stored);
     }
-  return TRUE;
+  /* Its metadata takes the rest of the reserved space now, before another volume can. */
+  g_clear_pointer (&list, g_ptr_array_unref);
+  list = volume_lvm_list (error);
+  stored = require (site, list, error);
+  return stored != NULL && (stored->metadata_size > 0 || create_metadata (stored, error));
+}
+
+void
+volume_pool_tend (const VolumeSite *site)
+{
+  g_autofree char *pool = NULL, *group = g_shell_quote (cluster_resource_get_group_name (site->resource));
+  const char *node = cluster_resource_get_node_name (site->resource);
+  g_autofree char *message = NULL;
+  g_autoptr (GError) error = NULL;
+
+  if (volume_pool_file_is_deleted (site->device))
+    message =
+      g_strdup_printf (_ ("The pool file has been deleted, so the next reboot loses this node's copy. To create a "
+                          "new one, move the group away if it runs here, and run: cluster volume replace %s %s"),
+                       group, node);
+  else if (access (VOLUME_POOL_FILE, F_OK) == 0
+           && cluster_resource_get_attribute (site->resource, NULL, CLUSTER_VOLUME_POOL, &pool, NULL) && pool != NULL
+           && *pool == '/' && !volume_space_move (site->resource, pool, &error))
+    message = g_strdup_printf (_ ("The pool cannot move from its file to %s: %s"), pool, error->message);
+  cluster_resource_set_degraded (site->resource, "pool-file", message, NULL);
 }
 
 gboolean
-volume_pool_check (const char *pool, const char *id, guint64 size, guint64 *free_bytes, GError **error)
+volume_pool_check (const char *pool, const char *id, guint64 size, GVariantDict *facts, GError **error)
 {
   g_autoptr (GPtrArray) list = volume_lvm_list (error);
-  g_auto (Pool) found = { 0 };
-  gboolean is_usable = list != NULL && read_pool (&found, pool, volume_lvm_pick (list, id), size, error);
+  const VolumeStored *stored = list != NULL ? volume_lvm_pick (list, id) : NULL;
+  g_auto (VolumeSpace) found = { 0 };
+  gboolean is_usable = list != NULL && read_pool (&found, pool, stored, size, error);
+  g_autofree char *reservation =
+    is_usable && size > 0 ? volume_space_describe (&found, measure (&found, stored, size)) : NULL;
 
-  *free_bytes = found.free_bytes;
+  if (facts == NULL)
+    return is_usable;
+  g_variant_dict_insert (facts, "free-bytes", "t", found.unused + found.growth + (stored != NULL ? stored->size : 0));
+  if (found.sector_size != 0)
+    g_variant_dict_insert (facts, "sector-bytes", "u", found.sector_size);
+  if (reservation != NULL)
+    g_variant_dict_insert (facts, "reservation", "s", reservation);
   return is_usable;
 }

@@ -22,7 +22,7 @@ gboolean volume_pool_parse_size (const char *text, guint64 *size, GError **error
 
 /* Activates the logical volume, in whichever pool. CLUSTER_ERROR_NOT_FOUND: this node has none. */
 VolumeBacking *volume_pool_find (const VolumeSite *site, GError **error);
-/* The same, but creates a missing one in @pool: a volume group, an empty disk, or NULL if the node names none. */
+/* The same, but creates a missing one in @pool: a volume group, an empty disk, or NULL for the pool file. */
 VolumeBacking *volume_pool_provide (const VolumeSite *site, const char *pool, guint64 size, GError **error);
 /* Ends is_blank. Call it after the metadata is written, and before the first attach. */
 gboolean volume_pool_mark_initialized (const VolumeSite *site, GError **error);
@@ -32,8 +32,11 @@ gboolean volume_pool_mark_imported (const VolumeSite *site, GError **error);
 gboolean volume_pool_extend (const VolumeSite *site, guint64 size, GError **error);
 /* Creates a blank logical volume in @pool, and turns the detached one, if any, into a kept one. */
 gboolean volume_pool_replace (const VolumeSite *site, const char *pool, guint64 size, GError **error);
+/* Reports a deleted pool file, and moves the file's contents to a disk that the node names. Call it regularly. */
+void volume_pool_tend (const VolumeSite *site);
 
-/* Whether volume_pool_provide() could provide the volume @id. Sets @free_bytes in any case, and changes nothing. */
-gboolean volume_pool_check (const char *pool, const char *id, guint64 size, guint64 *free_bytes, GError **error);
+/* Whether volume_pool_provide() could provide the volume @id. It changes nothing. @facts (nullable) receives
+ * "free-bytes" in any case, "sector-bytes" if known, and the sentence "reservation" if the pool file would grow. */
+gboolean volume_pool_check (const char *pool, const char *id, guint64 size, GVariantDict *facts, GError **error);
 
 G_END_DECLS

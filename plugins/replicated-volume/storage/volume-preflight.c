@@ -3,11 +3,13 @@
 
 #include <glib/gi18n-lib.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/statvfs.h>
 #include <systemd/sd-login.h>
 
 #include "cluster-resource-attributes.h"
 #include "cluster-run.h"
+#include "cluster-volume-record.h"
 #include "mount-survey.h"
 #include "mount-users.h"
 #include "volume-accounts.h"
@@ -19,11 +21,14 @@
 #include "volume-port.h"
 #include "volume-preflight.h"
 #include "volume-root.h"
+#include "volume-space.h"
 #include "volume-subnet.h"
 #include "volume-survey.h"
 
 #define MODPROBE_TIMEOUT_MS 60000
 #define SURVEY_US (5 * G_TIME_SPAN_SECOND)
+/* If the size is to follow from the data */
+#define SIZING_US (40 * G_TIME_SPAN_SECOND)
 /* The journal and the inodes take the rest. */
 #define USABLE_PERCENT 90
 
@@ -53,7 +58,12 @@ check_directory (const char *path, const char *id, GError **error)
   g_autoptr (GPtrArray) list = successor != NULL && !g_str_equal (successor, id) ? volume_lvm_list (NULL) : NULL;
   g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
   const VolumeStored *stored = list != NULL ? volume_lvm_pick (list, successor) : NULL;
+  g_autofree char *pool = realpath (VOLUME_POOL_DIRECTORY, NULL);
 
+  if (mount_path_is_within (pool != NULL ? pool : VOLUME_POOL_DIRECTORY, path))
+    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
+                        _ ("'%s' contains the pool file, so it cannot be on a volume; name its other directories"),
+                        path);
   if (stored != NULL)
     return volume_fail (
       error, CLUSTER_ERROR_EXISTS,
@@ -91,7 +101,8 @@ static void
 check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr (GHashTable) users = g_hash_table_new (NULL, NULL), groups = g_hash_table_new (NULL, NULL);
-  VolumeSurvey survey = { .users = users, .groups = groups, .deadline = g_get_monotonic_time () + SURVEY_US };
+  gint64 deadline = g_get_monotonic_time () + (size > 0 ? SURVEY_US : SIZING_US);
+  VolumeSurvey survey = { .users = users, .groups = groups, .deadline = deadline };
   GVariantBuilder services = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   g_autofree const char **listed = NULL;
   g_autoptr (GPtrArray) directories = NULL;
@@ -116,6 +127,7 @@ check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDi
   add_problem (problems, "Size", &error);
   g_variant_dict_insert (reply, "data-files", "t", survey.n_files);
   g_variant_dict_insert (reply, "data-bytes", "t", survey.bytes);
+  g_variant_dict_insert (reply, "space-bytes", "t", volume_survey_get_space (&survey));
   g_variant_dict_insert_value (reply, "owners", volume_accounts_describe (users, groups));
   g_variant_dict_insert_value (reply, "services", g_variant_builder_end (&services));
 }
@@ -135,13 +147,30 @@ check_link (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
   add_problem (problems, "", &error);
 }
 
+/* DRBD passes a direct write of 512 bytes on to a disk with larger sectors, which then fails. */
+static gboolean
+compare_sectors (GVariant *input, GVariantDict *reply, GError **error)
+{
+  guint own = 0, other = 0;
+  gboolean is_kept = FALSE;
+
+  g_variant_lookup (input, "is-kept", "b", &is_kept);
+  g_variant_lookup (input, "sector-bytes", "u", &other);
+  g_variant_dict_lookup (reply, "sector-bytes", "u", &own);
+  return is_kept || !g_variant_lookup (input, "peer", "s", NULL) || own == 0 || other == 0 || own == other
+         || volume_fail (
+           error, CLUSTER_ERROR_INVALID_STATE,
+           _ ("its pool has sectors of %u bytes, but the other copy's has %u; choose another disk or node"), own,
+           other);
+}
+
 /* Returns the size, or 0. */
 static guint64
 check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
-  guint64 free_bytes = 0, size = 0;
+  guint64 size = 0;
   gboolean is_replacement = FALSE; /* the space of a stored copy does not count, because that is kept */
 
   g_variant_lookup (input, "is-replacement", "b", &is_replacement);
@@ -149,14 +178,14 @@ check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
     volume_pool_parse_size (get_string (input, "Size"), &size, &error);
   add_problem (problems, "Size", &error);
 
-  if (volume_preflight_check_software (&error))
-    volume_pool_check (get_string (input, "pool"), is_replacement ? "" : get_string (input, "VolumeName"), size,
-                       &free_bytes, &error);
+  if (volume_preflight_check_software (&error)
+      && volume_pool_check (get_string (input, "pool"), is_replacement ? "" : get_string (input, "VolumeName"), size,
+                            reply, &error))
+    compare_sectors (input, reply, &error);
   add_problem (problems, "", &error);
   if (owners != NULL)
     volume_accounts_compare (owners, &error);
   add_problem (problems, "", &error);
-  g_variant_dict_insert (reply, "free-bytes", "t", free_bytes);
   check_link (input, problems, reply);
   return size;
 }
@@ -198,12 +227,13 @@ check_create (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 }
 
 static void
-validate (GVariant *input, GVariantBuilder *problems)
+validate (GVariant *input, gboolean may_be_new, GVariantBuilder *problems)
 {
   g_autofree const char **directories = NULL;
   g_autoptr (GError) error = NULL;
 
-  volume_pool_parse_size (get_string (input, "Size"), &(guint64){ 0 }, &error);
+  if (!may_be_new || !g_str_equal (get_string (input, "Size"), CLUSTER_VOLUME_AUTOMATIC_SIZE))
+    volume_pool_parse_size (get_string (input, "Size"), &(guint64){ 0 }, &error);
   add_problem (problems, "Size", &error);
   g_variant_lookup (input, "Directories", "^a&s", &directories);
   volume_directories_validate (directories, &error);
@@ -259,7 +289,9 @@ delete_stored (const char *path, GError **error)
       if (volume_lvm_pick (list, stored->id) == stored)
         volume_hand_back_revoke (&(VolumeSite){ .id = stored->id });
       return volume_lvm_run (
-        CLUSTER_ARGV ("lvremove", "--yes", path, stored->metadata_size > 0 ? stored->metadata_path : NULL), error);
+               CLUSTER_ARGV ("lvremove", "--yes", path, stored->metadata_size > 0 ? stored->metadata_path : NULL),
+               error)
+             && volume_space_release (error);
     }
   return list != NULL
          && volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
@@ -277,7 +309,7 @@ review_pool (ClusterResource *resource, const char *id, GError **error)
   if (list == NULL || volume_lvm_pick (list, id) != NULL
       || !cluster_resource_get_attribute (resource, NULL, "volume-pool", &pool, NULL))
     return list != NULL;
-  return volume_pool_parse_size (text, &size, error) && volume_pool_check (pool, id, size, &(guint64){ 0 }, error);
+  return volume_pool_parse_size (text, &size, error) && volume_pool_check (pool, id, size, NULL, error);
 }
 
 static gboolean
@@ -289,6 +321,23 @@ review_directories (const char *const *listed, GError **error)
     if (!volume_directories_check_plain (((VolumeDirectory *) directories->pdata[i])->path, error))
       return FALSE;
   return directories != NULL;
+}
+
+/* Checks the module that the next boot loads. LINBIT's DRBD 9 has the same name, and takes precedence. */
+static gboolean
+check_module (GError **error)
+{
+  g_autofree char *version = cluster_run_for_output (
+    &(ClusterRun){ .argv = CLUSTER_ARGV ("modinfo", "--field=version", "drbd") }, MODPROBE_TIMEOUT_MS, NULL);
+
+  if (version == NULL)
+    return volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
+                        _ ("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
+  return g_str_has_prefix (version, "8.4")
+         || volume_fail (error, CLUSTER_ERROR_INCOMPATIBLE,
+                         _ ("DRBD %s is installed, but replicated volumes need the kernel's own DRBD 8.4; remove that "
+                            "module's package, such as drbd-dkms"),
+                         g_strchomp (version));
 }
 
 ClusterResourceResult
@@ -304,7 +353,7 @@ volume_preflight_control (const char *verb, GVariant *input, GVariant **output, 
       return CLUSTER_RESOURCE_DONE;
     }
   if (g_str_equal (verb, "validate") || g_str_equal (verb, "check"))
-    validate (input, problems);
+    validate (input, g_str_equal (verb, "check"), problems);
   else if (g_str_equal (verb, "check-create"))
     check_create (input, problems, reply);
   else if (g_str_equal (verb, "check-pool"))
@@ -336,6 +385,8 @@ volume_preflight_review (ClusterResource *resource, const char *id, ClusterRevie
       || (!cluster_review_is_running (review) && !review_pool (resource, id, &error))
       || (root == NULL && !review_directories ((const char *const *) directories, &error)))
     cluster_review_add_obstacle (review, "%s", error->message);
+  else if (!check_module (&error) && error->code == CLUSTER_ERROR_INCOMPATIBLE)
+    cluster_review_add_warning (review, "%s", error->message);
   if (root != NULL && statvfs (path, &info) == 0
       && (info.f_bavail < info.f_blocks / 10 || info.f_favail < info.f_files / 10))
     cluster_review_add_warning (
@@ -351,6 +402,7 @@ volume_preflight_check_software (GError **error)
                                              { "lvm", "lvm2" },
                                              { "rsync", "rsync" } };
   g_autoptr (GString) missing = g_string_new (NULL);
+  g_autofree char *status = NULL;
 
   for (gsize i = 0; i < G_N_ELEMENTS (programs); i++)
     {
@@ -362,9 +414,9 @@ volume_preflight_check_software (GError **error)
   if (missing->len > 0)
     return volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
                         _ ("this node lacks programs that replicated volumes need; run: apt install%s"), missing->str);
-  return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
-         || cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("modprobe", "--dry-run", "drbd") }, MODPROBE_TIMEOUT_MS,
-                         NULL, NULL)
-         || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                         _ ("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
+  if (!g_file_get_contents ("/proc/drbd", &status, NULL, NULL))
+    return check_module (error);
+  return g_str_has_prefix (status, "version: 8.4")
+         || volume_fail (error, CLUSTER_ERROR_INCOMPATIBLE,
+                         _ ("Replicated volumes need the kernel's own DRBD 8.4, but another version is loaded"));
 }

@@ -9,9 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "volume-originals.h"
+#include "volume-root.h"
 #include "volume-survey.h"
 #include "volume-tool.h"
 
@@ -136,11 +138,21 @@ gboolean
 volume_survey_add (VolumeSurvey *self, const char *path, const char *copy, GError **error)
 {
   int copy_fd = copy != NULL ? open (copy, OPEN_DIRECTORY) : -1;
+  guint64 before = self->bytes;
+  struct statvfs system;
   struct stat info;
 
   if (stat (path, &info) == 0)
     note_owner (self, &info);
-  return walk (self, path, open (path, OPEN_DIRECTORY), copy_fd, TRUE, error);
+  if (!walk (self, path, open (path, OPEN_DIRECTORY), copy_fd, TRUE, error))
+    return FALSE;
+  if (self->deadline != 0 && g_get_monotonic_time () >= self->deadline && statvfs (path, &system) == 0)
+    {
+      guint64 used = (system.f_blocks - system.f_bfree) * system.f_frsize;
+
+      self->unseen = MAX (self->unseen, used - MIN (used, self->bytes - before));
+    }
+  return TRUE;
 }
 
 gboolean
@@ -157,6 +169,12 @@ volume_survey_check_fit (const VolumeSurvey *self, guint64 bytes, guint64 inodes
          || volume_fail (error, CLUSTER_ERROR_STORAGE_FULL,
                          _ ("the directories hold %.0f files, but the volume has room for %.0f; choose a larger size"),
                          self->n_inodes, (double) inodes);
+}
+
+guint64
+volume_survey_get_space (const VolumeSurvey *self)
+{
+  return MAX (self->bytes + self->unseen, (guint64) self->n_inodes * VOLUME_BYTES_PER_INODE);
 }
 
 int

@@ -22,6 +22,7 @@ typedef struct
   double n_inodes; /* hard links share one */
   guint64 n_files; /* regular files that are not empty */
   guint64 bytes;
+  guint64 unseen; /* at most so many bytes were not counted because of the deadline */
   guint64 digest; /* of all entries */
 } VolumeSurvey;
 
@@ -29,6 +30,8 @@ typedef struct
 gboolean volume_survey_add (VolumeSurvey *self, const char *path, const char *copy, GError **error);
 /* Whether the data fits into a file system with this much room. */
 gboolean volume_survey_check_fit (const VolumeSurvey *self, guint64 bytes, guint64 inodes, GError **error);
+/* The space that the data needs on a volume, with an inode for each file. After the deadline, it is an upper limit. */
+guint64 volume_survey_get_space (const VolumeSurvey *self);
 int volume_survey_compare_stamps (gconstpointer one, gconstpointer other);
 
 G_END_DECLS
