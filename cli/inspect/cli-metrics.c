@@ -26,13 +26,11 @@ typedef struct Metric Metric;
 /* One metric, which has samples for each object of a kind. */
 struct Metric
 {
+  CliMetricInfo info;
   ClusterKind kind;
-  const char *name;
-  const char *type;
   void (*add) (Metrics *self, const Metric *metric, const CliObject *object);
   const char *source; /* a property, or an activity of GetStatistics */
   const char *states; /* (nullable): the values of the property, separated by blanks */
-  const char *help;
 };
 
 /* The label that names @object. The cluster and its quorum need none, which ends the list of labels. */
@@ -259,50 +257,58 @@ add_service_times (Metrics *self, const Metric *metric, const CliObject *group)
                           "kind", *kind, NULL);
 }
 
+/* `./dev docs` writes this table into docs/metrics.md. */
 /* clang-format off */
 static const Metric metrics[] = {
-  { CLUSTER_KIND_CLUSTER, "cluster_info", "gauge", add_cluster_info, NULL, NULL, "The node that reports, and its version." },
-  { CLUSTER_KIND_CLUSTER, "cluster_coordinator", "gauge", add_node, "Coordinator", NULL, "The node that is the coordinator." },
-  { CLUSTER_KIND_CLUSTER, "cluster_maintenance", "gauge", add_flag, "Maintenance", NULL, "Whether the whole cluster is in maintenance mode." },
-  { CLUSTER_KIND_CLUSTER, "cluster_fencing_state", "gauge", add_state, "FencingState", "protected protected-weak protected-by-quorum partly-protected not-protected", "Whether the nodes can be fenced." },
-  { CLUSTER_KIND_CLUSTER, "cluster_problem", "gauge", add_problems, NULL, NULL, "A current problem." },
-  { CLUSTER_KIND_CLUSTER, "cluster_problems", "gauge", add_problem_counts, NULL, "warning error critical", "Problems that are neither consequences nor acknowledged." },
-  { CLUSTER_KIND_QUORUM, "cluster_quorate", "gauge", add_flag, "Quorate", NULL, "Whether this node has quorum." },
-  { CLUSTER_KIND_QUORUM, "cluster_quorum_votes", "gauge", add_number, "Votes", NULL, "Votes that this node can reach." },
-  { CLUSTER_KIND_QUORUM, "cluster_quorum_expected_votes", "gauge", add_number, "ExpectedVotes", NULL, "Votes of the whole cluster." },
-  { CLUSTER_KIND_QUORUM, "cluster_quorum_needed_votes", "gauge", add_number, "NeededVotes", NULL, "Votes that quorum requires." },
-  { CLUSTER_KIND_QUORUM, "cluster_quorum_survives_failure", "gauge", add_flag, "SurvivesNext", NULL, "Whether the cluster survives the loss of one more node." },
-  { CLUSTER_KIND_NODE, "cluster_node_state", "gauge", add_state, "State", "up down paused stopped joining unclean", "The state of the node." },
-  { CLUSTER_KIND_NODE, "cluster_node_capacity", "gauge", add_capacities, "size", NULL, "The size of a capacity of the node. Memory is in MiB." },
-  { CLUSTER_KIND_NODE, "cluster_node_capacity_used", "gauge", add_capacities, "used", NULL, "The demands of the node's groups. Memory is in MiB." },
-  { CLUSTER_KIND_NODE, "cluster_fencings_total", "counter", add_count, "fencing", NULL, "Times that the node was fenced or confirmed down." },
-  { CLUSTER_KIND_NODE, "cluster_fencing_failures_total", "counter", add_count, "fencing-failure", NULL, "Failed attempts to fence the node." },
-  { CLUSTER_KIND_NODE, "cluster_fencing_duration_seconds", "summary", add_duration, "fencing", NULL, "Time from the loss of the node until it was fenced." },
-  { CLUSTER_KIND_GROUP, "cluster_group_state", "gauge", add_state, "State", "online offline failed partial pending blocked unknown", "The state of the group." },
-  { CLUSTER_KIND_GROUP, "cluster_group_desired_online", "gauge", add_flag, "PersistentState", NULL, "Whether the desired state of the group is online." },
-  { CLUSTER_KIND_GROUP, "cluster_group_maintenance", "gauge", add_flag, "InMaintenance", NULL, "Whether the group or the cluster is in maintenance mode." },
-  { CLUSTER_KIND_GROUP, "cluster_group_owner", "gauge", add_node, "OwnerNode", NULL, "The node that owns the group." },
-  { CLUSTER_KIND_GROUP, "cluster_instance_state", "gauge", add_instances, "state", NULL, "The state of the instance of a clone on a node." },
-  { CLUSTER_KIND_GROUP, "cluster_instance_role", "gauge", add_instances, "role", NULL, "The role of the instance of a promotable clone on a node." },
-  { CLUSTER_KIND_GROUP, "cluster_group_primaries", "gauge", add_primaries, "Primaries", NULL, "Primaries that the clone has." },
-  { CLUSTER_KIND_GROUP, "cluster_group_desired_primaries", "gauge", add_primaries, "PrimaryCount", NULL, "Primaries that the clone should have." },
-  { CLUSTER_KIND_GROUP, "cluster_group_availability_ratio", "gauge", add_availability, "availability", NULL, "Online time of the last 30 days, divided by online time and unplanned outages." },
-  { CLUSTER_KIND_GROUP, "cluster_group_availability_seconds", "gauge", add_service_times, NULL, "online planned unplanned unknown", "How the group spent the last 30 days." },
-  { CLUSTER_KIND_GROUP, "cluster_group_outages", "gauge", add_availability, "count", NULL, "Unplanned outages of the last 30 days." },
-  { CLUSTER_KIND_GROUP, "cluster_failovers_total", "counter", add_count, "failover", NULL, "Failovers of the group." },
-  { CLUSTER_KIND_GROUP, "cluster_failover_duration_seconds", "summary", add_duration, "failover", NULL, "Time from the detection of a failure until the group was online on another node." },
-  { CLUSTER_KIND_RESOURCE, "cluster_resource_info", "gauge", add_resource_info, NULL, NULL, "The group and the type of the resource." },
-  { CLUSTER_KIND_RESOURCE, "cluster_resource_state", "gauge", add_state, "State", "online offline online-pending offline-pending failed unknown", "The state of the resource." },
-  { CLUSTER_KIND_RESOURCE, "cluster_resource_degraded", "gauge", add_health, "degradations", NULL, "A condition that the resource's module reports on a node." },
-  { CLUSTER_KIND_RESOURCE, "cluster_resource_figure", "gauge", add_health, "figures", NULL, "A measurement that the resource's module reports on a node." },
-  { CLUSTER_KIND_RESOURCE, "cluster_resource_failures_total", "counter", add_count, "failure", NULL, "Failures of the resource." },
-  { CLUSTER_KIND_RESOURCE, "cluster_restarts_total", "counter", add_count, "restart", NULL, "Automatic restarts of the resource." },
-  { CLUSTER_KIND_RESOURCE, "cluster_restart_duration_seconds", "summary", add_duration, "restart", NULL, "Time from a failure until the restarted resource was online." },
-  { CLUSTER_KIND_NETWORK, "cluster_network_state", "gauge", add_state, "State", "up partitioned down unavailable", "The state of the network." },
-  { CLUSTER_KIND_FENCE_DEVICE, "cluster_fence_device_state", "gauge", add_state, "State", "ready failed unknown", "The result of the last test of the fence device." },
-  { CLUSTER_KIND_ALERT, "cluster_alert_state", "gauge", add_state, "State", "ready failed disabled unknown", "The result of the last delivery of the alert." },
+  { { "cluster_info", "gauge", "node version", "The node that reports, and its version." }, CLUSTER_KIND_CLUSTER, add_cluster_info, NULL, NULL },
+  { { "cluster_coordinator", "gauge", "node", "The node that is the coordinator." }, CLUSTER_KIND_CLUSTER, add_node, "Coordinator", NULL },
+  { { "cluster_maintenance", "gauge", "", "Whether the whole cluster is in maintenance mode." }, CLUSTER_KIND_CLUSTER, add_flag, "Maintenance", NULL },
+  { { "cluster_fencing_state", "gauge", "state", "Whether the nodes can be fenced." }, CLUSTER_KIND_CLUSTER, add_state, "FencingState", "protected protected-weak protected-by-quorum partly-protected not-protected" },
+  { { "cluster_problem", "gauge", "id kind severity name node acknowledged caused_by", "A current problem." }, CLUSTER_KIND_CLUSTER, add_problems, NULL, NULL },
+  { { "cluster_problems", "gauge", "severity", "Problems that are neither consequences nor acknowledged." }, CLUSTER_KIND_CLUSTER, add_problem_counts, NULL, "warning error critical" },
+  { { "cluster_quorate", "gauge", "", "Whether this node has quorum." }, CLUSTER_KIND_QUORUM, add_flag, "Quorate", NULL },
+  { { "cluster_quorum_votes", "gauge", "", "Votes that this node can reach." }, CLUSTER_KIND_QUORUM, add_number, "Votes", NULL },
+  { { "cluster_quorum_expected_votes", "gauge", "", "Votes of the whole cluster." }, CLUSTER_KIND_QUORUM, add_number, "ExpectedVotes", NULL },
+  { { "cluster_quorum_needed_votes", "gauge", "", "Votes that quorum requires." }, CLUSTER_KIND_QUORUM, add_number, "NeededVotes", NULL },
+  { { "cluster_quorum_survives_failure", "gauge", "", "Whether the cluster survives the loss of one more node." }, CLUSTER_KIND_QUORUM, add_flag, "SurvivesNext", NULL },
+  { { "cluster_node_state", "gauge", "node state", "The state of the node." }, CLUSTER_KIND_NODE, add_state, "State", "up down paused stopped joining unclean" },
+  { { "cluster_node_capacity", "gauge", "node capacity", "The size of a capacity of the node. Memory is in MiB." }, CLUSTER_KIND_NODE, add_capacities, "size", NULL },
+  { { "cluster_node_capacity_used", "gauge", "node capacity", "The demands of the node's groups. Memory is in MiB." }, CLUSTER_KIND_NODE, add_capacities, "used", NULL },
+  { { "cluster_fencings_total", "counter", "node", "Times that the node was fenced or confirmed down." }, CLUSTER_KIND_NODE, add_count, "fencing", NULL },
+  { { "cluster_fencing_failures_total", "counter", "node", "Failed attempts to fence the node." }, CLUSTER_KIND_NODE, add_count, "fencing-failure", NULL },
+  { { "cluster_fencing_duration_seconds", "summary", "node", "Time from the loss of the node until it was fenced." }, CLUSTER_KIND_NODE, add_duration, "fencing", NULL },
+  { { "cluster_group_state", "gauge", "group state", "The state of the group." }, CLUSTER_KIND_GROUP, add_state, "State", "online offline failed partial pending blocked unknown" },
+  { { "cluster_group_desired_online", "gauge", "group", "Whether the desired state of the group is online." }, CLUSTER_KIND_GROUP, add_flag, "PersistentState", NULL },
+  { { "cluster_group_maintenance", "gauge", "group", "Whether the group or the cluster is in maintenance mode." }, CLUSTER_KIND_GROUP, add_flag, "InMaintenance", NULL },
+  { { "cluster_group_owner", "gauge", "group node", "The node that owns the group." }, CLUSTER_KIND_GROUP, add_node, "OwnerNode", NULL },
+  { { "cluster_instance_state", "gauge", "group node state", "The state of the instance of a clone on a node." }, CLUSTER_KIND_GROUP, add_instances, "state", NULL },
+  { { "cluster_instance_role", "gauge", "group node role", "The role of the instance of a promotable clone on a node." }, CLUSTER_KIND_GROUP, add_instances, "role", NULL },
+  { { "cluster_group_primaries", "gauge", "group", "Primaries that the clone has." }, CLUSTER_KIND_GROUP, add_primaries, "Primaries", NULL },
+  { { "cluster_group_desired_primaries", "gauge", "group", "Primaries that the clone should have." }, CLUSTER_KIND_GROUP, add_primaries, "PrimaryCount", NULL },
+  { { "cluster_group_availability_ratio", "gauge", "group", "Online time of the last 30 days, divided by online time and unplanned outages." }, CLUSTER_KIND_GROUP, add_availability, "availability", NULL },
+  { { "cluster_group_availability_seconds", "gauge", "group kind", "How the group spent the last 30 days." }, CLUSTER_KIND_GROUP, add_service_times, NULL, "online planned unplanned unknown" },
+  { { "cluster_group_outages", "gauge", "group", "Unplanned outages of the last 30 days." }, CLUSTER_KIND_GROUP, add_availability, "count", NULL },
+  { { "cluster_failovers_total", "counter", "group", "Failovers of the group." }, CLUSTER_KIND_GROUP, add_count, "failover", NULL },
+  { { "cluster_failover_duration_seconds", "summary", "group", "Time from the detection of a failure until the group was online on another node." }, CLUSTER_KIND_GROUP, add_duration, "failover", NULL },
+  { { "cluster_resource_info", "gauge", "resource group type", "The group and the type of the resource." }, CLUSTER_KIND_RESOURCE, add_resource_info, NULL, NULL },
+  { { "cluster_resource_state", "gauge", "resource state", "The state of the resource." }, CLUSTER_KIND_RESOURCE, add_state, "State", "online offline online-pending offline-pending failed unknown" },
+  { { "cluster_resource_degraded", "gauge", "resource node key", "A condition that the resource's module reports on a node." }, CLUSTER_KIND_RESOURCE, add_health, "degradations", NULL },
+  { { "cluster_resource_figure", "gauge", "resource node figure", "A measurement that the resource's module reports on a node." }, CLUSTER_KIND_RESOURCE, add_health, "figures", NULL },
+  { { "cluster_resource_failures_total", "counter", "resource", "Failures of the resource." }, CLUSTER_KIND_RESOURCE, add_count, "failure", NULL },
+  { { "cluster_restarts_total", "counter", "resource", "Automatic restarts of the resource." }, CLUSTER_KIND_RESOURCE, add_count, "restart", NULL },
+  { { "cluster_restart_duration_seconds", "summary", "resource", "Time from a failure until the restarted resource was online." }, CLUSTER_KIND_RESOURCE, add_duration, "restart", NULL },
+  { { "cluster_network_state", "gauge", "network state", "The state of the network." }, CLUSTER_KIND_NETWORK, add_state, "State", "up partitioned down unavailable" },
+  { { "cluster_fence_device_state", "gauge", "device state", "The result of the last test of the fence device." }, CLUSTER_KIND_FENCE_DEVICE, add_state, "State", "ready failed unknown" },
+  { { "cluster_alert_state", "gauge", "alert state", "The result of the last delivery of the alert." }, CLUSTER_KIND_ALERT, add_state, "State", "ready failed disabled unknown" },
 };
 /* clang-format on */
+
+/* Returns: (nullable): %NULL after the last metric of a cluster, which are all but `cluster_up` */
+const CliMetricInfo *
+cli_metrics_get_info (gsize index)
+{
+  return index < G_N_ELEMENTS (metrics) ? &metrics[index].info : NULL;
+}
 
 /* Returns: (nullable): %NULL if the service is too old to count */
 static GHashTable *
@@ -343,7 +349,7 @@ add_cluster (Metrics *self, CliContext *context, const CliObject *cluster)
       g_autoptr (GPtrArray) objects = cli_model_list (self->model, &cluster_kinds[metric->kind]);
 
       if (objects->len > 0)
-        cli_exposition_begin (&self->out, metric->name, metric->type, metric->help);
+        cli_exposition_begin (&self->out, metric->info.name, metric->info.type, metric->info.help);
       for (guint i = 0; i < objects->len; i++)
         metric->add (self, metric, objects->pdata[i]);
     }

@@ -9,6 +9,7 @@ typedef struct
 {
   const char *name;
   const char *severity; /* the highest that such an event can have */
+  const char *meaning;  /* (nullable): Markdown for the manual, if the name does not say it */
 } ClusterEventKind;
 
 /* Both end with a row whose name is %NULL. The filter of an alert may name a class, which stands for several kinds. */

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""Checks that the table of event kinds agrees with the manual, and with the events that the service creates.
+"""Checks that the table of event kinds agrees with the events that the service creates.
 
 usage: check-event-kinds.py ROOT
 """
@@ -14,14 +14,10 @@ RETIRED = {"owner-assigned"}  # stored events and filters of earlier releases ca
 
 def list_faults(root):
     source = (root / "lib/text/cluster-event-kinds.c").read_text().split("cluster_event_classes")[0]
-    table = dict(re.findall(r'\{ "([a-z-]+)", "(\w+)" \}', source))
-    rows = re.findall(r"^\| (`[a-z`, -]+`) \| (\w+) \|", (root / "docs/events.md").read_text(), re.MULTILINE)
-    manual = {(kind, severity) for kinds, severity in rows for kind in re.findall(r"[a-z-]+", kinds)}
+    table = dict(re.findall(r'\{ "([a-z-]+)", "(\w+)"', source))
     service = "".join(path.read_text() for path in root.glob("service/**/*.[ch]"))
     created = re.findall(r'CS_EVENT_([A-Z]+),\s+"([a-z-]+)"', service)
     created += [("notice", kind) for kind in re.findall(r'cs_calls_note_operator \([^";{]*"([a-z-]+)"', service)]
-    for kind, _ in manual ^ set(table.items()):
-        yield f"{kind}: docs/events.md and cluster-event-kinds.c disagree"
     for severity, kind in created:
         if table.get(kind) not in SEVERITIES[SEVERITIES.index(severity.lower()):]:
             yield f"{kind}: add it to cluster-event-kinds.c with the severity {severity.lower()}"

@@ -451,21 +451,6 @@ START_TEST (an_idle_cluster_runs_no_rules)
 }
 END_TEST
 
-START_TEST (the_manual_covers_every_kind)
-{
-  g_autofree char *path = g_build_filename (g_getenv ("CLUSTER_SOURCE_DIR"), "docs", "troubleshooting.md", NULL);
-  g_autofree char *page = NULL;
-
-  ck_assert (g_file_get_contents (path, &page, NULL, NULL));
-  for (CsProblemKind kind = 0; kind < CS_N_PROBLEM_KINDS; kind++)
-    {
-      g_autofree char *row = g_strdup_printf ("\n| `%s` | ", cs_problem_kind_to_string (kind));
-
-      ck_assert_msg (strstr (page, row) != NULL, "%s has no row for %s", path, cs_problem_kind_to_string (kind));
-    }
-}
-END_TEST
-
 int
 main (void)
 {
@@ -493,7 +478,6 @@ main (void)
     an_acknowledged_warning_does_not_hide_an_outage,
     a_missing_probe_is_a_problem_of_an_online_group,
     an_idle_cluster_runs_no_rules,
-    the_manual_covers_every_kind,
   };
 
   return team_check_run ("problems", tests, G_N_ELEMENTS (tests));

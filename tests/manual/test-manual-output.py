@@ -60,6 +60,17 @@ class Output(unittest.TestCase):
                 self.assertLess(time.monotonic(), deadline, f"Correct the manual. cluster {line} prints:\n{printed}")
                 time.sleep(0.2)
 
+    def test_labels_of_metrics(self) -> None:
+        page = (SOURCE / "docs/metrics.md").read_text(encoding="utf-8")
+        listed = {name: {"cluster", *re.findall(r"\w+", labels)}
+                  for name, labels in re.findall(r"(?m)^\| `(cluster_\w+)` \| \w+ \|([^|]*)\|", page)}
+        printed = subprocess.run([BUILD / "cli/cluster", "metrics"], env=self.start_demo(), check=True,
+                                 stdout=subprocess.PIPE, encoding="utf-8").stdout
+        samples = re.findall(r"(?m)^(\w+?)(?:_sum|_count)?\{(.*)\}", printed)
+        self.assertGreater(len(samples), len(listed))
+        for name, labels in samples:
+            self.assertEqual(set(re.findall(r'(\w+)="(?:[^"\\]|\\.)*"', labels)), listed[name], name)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -9,77 +9,79 @@
 #include "cs-phrase.h"
 #include "cs-problem.h"
 
+/* `./dev docs` writes this table into docs/problems.md. */
+/* clang-format off */
 static const struct
 {
   const char *name;
-  CsRank rank; /* unless a rule or a consequence changes it */
+  const char *meaning; /* Markdown for the manual */
+  CsRank rank;         /* unless a rule or a consequence changes it */
   CsUrgency urgency;
   gboolean may_affect_clients;
 } kinds[] = {
-  [CS_PROBLEM_NO_QUORUM] = { "no-quorum", CS_RANK_CRITICAL },
-  [CS_PROBLEM_QUORUM_AT_RISK] = { "quorum-at-risk", CS_RANK_WARNING, CS_URGENCY_RESERVE },
-  [CS_PROBLEM_WITNESS_FAILED] = { "witness-failed", CS_RANK_WARNING },
-  [CS_PROBLEM_COROSYNC_FAILED] = { "corosync-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_NODE_DOWN] = { "node-down", CS_RANK_WARNING },
-  [CS_PROBLEM_NODE_UNCLEAN] = { "node-unclean", CS_RANK_ERROR },
-  [CS_PROBLEM_NODE_JOINING] = { "node-joining", CS_RANK_WARNING },
-  [CS_PROBLEM_NODE_PAUSED] = { "node-paused", CS_RANK_WARNING },
-  [CS_PROBLEM_NODE_STOPPED] = { "node-stopped", CS_RANK_WARNING },
-  [CS_PROBLEM_DISK_FULL] = { "disk-full", CS_RANK_ERROR },
-  [CS_PROBLEM_NO_FENCING] = { "no-fencing", CS_RANK_WARNING },
-  [CS_PROBLEM_FENCING_FAILED] = { "fencing-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_FENCE_DEVICE_FAILED] = { "fence-device-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_FENCING_UNPROVEN] = { "fencing-unproven", CS_RANK_WARNING },
-  [CS_PROBLEM_FENCING_NEEDS_POWER] = { "fencing-needs-power", CS_RANK_WARNING },
-  [CS_PROBLEM_FENCING_UNTIMED] = { "fencing-untimed", CS_RANK_WARNING },
-  [CS_PROBLEM_NETWORK_FAILED] = { "network-failed", CS_RANK_WARNING },
-  [CS_PROBLEM_INTERFACE_FAILED] = { "interface-failed", CS_RANK_WARNING },
-  [CS_PROBLEM_ALERT_FAILED] = { "alert-failed", CS_RANK_WARNING },
-  [CS_PROBLEM_TYPE_UNUSABLE] = { "type-unusable", CS_RANK_WARNING },
-  [CS_PROBLEM_MAINTENANCE] = { "maintenance", CS_RANK_WARNING },
-  [CS_PROBLEM_GROUP_DOWN] = { "group-down", CS_RANK_CRITICAL, CS_URGENCY_PROMPT, TRUE },
-  [CS_PROBLEM_GROUP_UNREACHABLE] = { "group-unreachable", CS_RANK_CRITICAL },
-  [CS_PROBLEM_GROUP_DEGRADED] = { "group-degraded", CS_RANK_WARNING, CS_URGENCY_RESERVE },
-  [CS_PROBLEM_GROUP_WAITING] = { "group-waiting", CS_RANK_WARNING, CS_URGENCY_RESERVE, TRUE },
-  [CS_PROBLEM_GROUP_HELD] = { "group-held", CS_RANK_WARNING },
-  [CS_PROBLEM_NO_PRIMARY] = { "no-primary", CS_RANK_CRITICAL, CS_URGENCY_PROMPT, TRUE },
-  [CS_PROBLEM_NO_REPLICA] = { "no-replica", CS_RANK_WARNING, CS_URGENCY_RESERVE },
-  [CS_PROBLEM_NO_STANDBY] = { "no-standby", CS_RANK_WARNING, CS_URGENCY_RESERVE },
-  [CS_PROBLEM_NO_ROOM] = { "no-room", CS_RANK_WARNING, CS_URGENCY_RESERVE },
-  [CS_PROBLEM_OVER_CAPACITY] = { "over-capacity", CS_RANK_WARNING },
-  [CS_PROBLEM_STANDBY_FAILED] = { "standby-failed", CS_RANK_WARNING },
-  [CS_PROBLEM_STANDBY_UNREACHABLE] = { "standby-unreachable", CS_RANK_WARNING },
-  [CS_PROBLEM_OUTSIDE_UNPROVEN] = { "outside-check-unproven", CS_RANK_WARNING },
-  [CS_PROBLEM_RESOURCE_FAILED] = { "resource-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_RESOURCE_UNSTABLE] = { "resource-unstable", CS_RANK_ERROR, CS_URGENCY_PROMPT, TRUE },
-  [CS_PROBLEM_RESOURCE_DEGRADED] = { "resource-degraded", CS_RANK_WARNING, CS_URGENCY_RESERVE },
-  [CS_PROBLEM_CHECK_FAILING] = { "check-failing", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
-  [CS_PROBLEM_CHECK_UNPROVEN] = { "check-unproven", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
-  [CS_PROBLEM_CHECK_UNKNOWN] = { "check-unknown", CS_RANK_WARNING },
-  [CS_PROBLEM_SHELL_SYNTAX] = { "shell-syntax", CS_RANK_WARNING },
-  [CS_PROBLEM_RESOURCE_MAINTENANCE] = { "resource-maintenance", CS_RANK_WARNING },
-  [CS_PROBLEM_CHECKPOINT_FAILED] = { "checkpoint-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_CHECKPOINT_UNSAVED] = { "checkpoint-unsaved", CS_RANK_WARNING, CS_URGENCY_LASTING },
-  [CS_PROBLEM_CHECKPOINT_REPLACED] = { "checkpoint-replaced", CS_RANK_WARNING },
-  [CS_PROBLEM_PROBE_UNANSWERED] = { "probe-unanswered", CS_RANK_WARNING },
-  [CS_PROBLEM_STRAY_COPY] = { "stray-copy", CS_RANK_WARNING },
-  [CS_PROBLEM_OWN_SERVER] = { "own-server", CS_RANK_WARNING },
-  [CS_PROBLEM_UPDATE_FAILED] = { "update-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_RESOURCE_AT_RISK] = { "resource-at-risk", CS_RANK_WARNING, CS_URGENCY_LASTING },
-  [CS_PROBLEM_IDENTITY_SHARED] = { "identity-shared", CS_RANK_ERROR },
-  [CS_PROBLEM_RESTART_PENDING] = { "restart-pending", CS_RANK_WARNING, CS_URGENCY_LISTED },
-  [CS_PROBLEM_CONFIGURATION_DIFFERS] = { "configuration-differs", CS_RANK_WARNING, CS_URGENCY_LASTING },
-  [CS_PROBLEM_DEFINITION_CONFLICT] = { "definition-conflict", CS_RANK_ERROR },
-  [CS_PROBLEM_DEFINITION_UNSYNCED] = { "definition-unsynced", CS_RANK_WARNING },
-  [CS_PROBLEM_MONITOR_OUTDATED] = { "monitor-outdated", CS_RANK_WARNING, CS_URGENCY_LISTED },
-  [CS_PROBLEM_DISK_NEARLY_FULL] = { "disk-nearly-full", CS_RANK_WARNING },
-  [CS_PROBLEM_PROBE_PORT_FAILED] = { "probe-port-failed", CS_RANK_WARNING },
-  [CS_PROBLEM_KEY_EXPOSED] = { "key-exposed", CS_RANK_WARNING, CS_URGENCY_LASTING },
-  [CS_PROBLEM_KEY_MISSED] = { "key-missed", CS_RANK_WARNING },
-  [CS_PROBLEM_OLD_DEFAULT] = { "old-default", CS_RANK_WARNING, CS_URGENCY_LISTED },
+  [CS_PROBLEM_NO_QUORUM] = { "no-quorum", "This node is [outside the majority](troubleshooting.md#the-cluster-has-no-quorum)", CS_RANK_CRITICAL },
+  [CS_PROBLEM_QUORUM_AT_RISK] = { "quorum-at-risk", "One more failure can end quorum", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_WITNESS_FAILED] = { "witness-failed", "The [witness](quorum.md#the-witness) or qdevice is silent or slow, or both are configured", CS_RANK_WARNING },
+  [CS_PROBLEM_COROSYNC_FAILED] = { "corosync-failed", "Corosync is unusable, or the node has [new hardware](protection.md#cloned-nodes)", CS_RANK_ERROR },
+  [CS_PROBLEM_NODE_DOWN] = { "node-down", "A node is off or unreachable", CS_RANK_WARNING },
+  [CS_PROBLEM_NODE_UNCLEAN] = { "node-unclean", "A node is lost, and [may still be running](troubleshooting.md#a-node-is-unclean)", CS_RANK_ERROR },
+  [CS_PROBLEM_NODE_JOINING] = { "node-joining", "A node is not yet admitted", CS_RANK_WARNING },
+  [CS_PROBLEM_NODE_PAUSED] = { "node-paused", "A node is drained or paused", CS_RANK_WARNING },
+  [CS_PROBLEM_NODE_STOPPED] = { "node-stopped", "After `cluster node stop`", CS_RANK_WARNING },
+  [CS_PROBLEM_DISK_FULL] = { "disk-full", "A node cannot vote until 16 MiB are free", CS_RANK_ERROR },
+  [CS_PROBLEM_NO_FENCING] = { "no-fencing", "A group needs [fencing](protection.md) that is missing or off", CS_RANK_WARNING },
+  [CS_PROBLEM_FENCING_FAILED] = { "fencing-failed", "[No fence level works](troubleshooting.md#fencing-fails)", CS_RANK_ERROR },
+  [CS_PROBLEM_FENCE_DEVICE_FAILED] = { "fence-device-failed", "A device has [a fault](protection.md#fence-devices)", CS_RANK_ERROR },
+  [CS_PROBLEM_FENCING_UNPROVEN] = { "fencing-unproven", "A device responds, but its last fencing failed", CS_RANK_WARNING },
+  [CS_PROBLEM_FENCING_NEEDS_POWER] = { "fencing-needs-power", "A node's only device loses power with it", CS_RANK_WARNING },
+  [CS_PROBLEM_FENCING_UNTIMED] = { "fencing-untimed", "[Two nodes](quorum.md#two-nodes) have a device of unknown speed", CS_RANK_WARNING },
+  [CS_PROBLEM_NETWORK_FAILED] = { "network-failed", "Some nodes cannot reach each other", CS_RANK_WARNING },
+  [CS_PROBLEM_INTERFACE_FAILED] = { "interface-failed", "An [interface](network.md#networks-and-interfaces) is `failed` or `unavailable`", CS_RANK_WARNING },
+  [CS_PROBLEM_ALERT_FAILED] = { "alert-failed", "An [alert](alerts.md#delivery) was not delivered", CS_RANK_WARNING },
+  [CS_PROBLEM_TYPE_UNUSABLE] = { "type-unusable", "A module cannot be loaded", CS_RANK_WARNING },
+  [CS_PROBLEM_MAINTENANCE] = { "maintenance", "[Maintenance mode](administration.md#maintenance-mode) is on", CS_RANK_WARNING },
+  [CS_PROBLEM_GROUP_DOWN] = { "group-down", "A group [has failed](troubleshooting.md#a-group-has-failed) or [is blocked](troubleshooting.md#a-group-is-blocked)", CS_RANK_CRITICAL, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_GROUP_UNREACHABLE] = { "group-unreachable", "A group runs, but fails the [outside check](recovery.md#checks-from-outside)", CS_RANK_CRITICAL },
+  [CS_PROBLEM_GROUP_DEGRADED] = { "group-degraded", "Some resources or instances are not in their desired state", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_GROUP_WAITING] = { "group-waiting", "A start, stop or probe has taken over 5 s", CS_RANK_WARNING, CS_URGENCY_RESERVE, TRUE },
+  [CS_PROBLEM_GROUP_HELD] = { "group-held", "A group is [on hold](administration.md#related-commands)", CS_RANK_WARNING },
+  [CS_PROBLEM_NO_PRIMARY] = { "no-primary", "A clone [has no primary](troubleshooting.md#a-database-has-no-replica-or-no-primary)", CS_RANK_CRITICAL, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_NO_REPLICA] = { "no-replica", "No other instance could be promoted", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_NO_STANDBY] = { "no-standby", "A group would [stay down](#the-forecast) after the loss of a node", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_NO_ROOM] = { "no-room", "A group would stay down after the loss of a node, for lack of [room](capacity.md#capacity)", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_OVER_CAPACITY] = { "over-capacity", "Running groups exceed a node's capacity", CS_RANK_WARNING },
+  [CS_PROBLEM_STANDBY_FAILED] = { "standby-failed", "A node has a [failed start](troubleshooting.md#a-move-has-failed) or an [obstacle](reviews.md#reviews)", CS_RANK_WARNING },
+  [CS_PROBLEM_STANDBY_UNREACHABLE] = { "standby-unreachable", "A standby has no gateway, or a closed port", CS_RANK_WARNING },
+  [CS_PROBLEM_OUTSIDE_UNPROVEN] = { "outside-check-unproven", "The [outside check](recovery.md#checks-from-outside) has never passed", CS_RANK_WARNING },
+  [CS_PROBLEM_RESOURCE_FAILED] = { "resource-failed", "A resource [has failed](troubleshooting.md#a-group-has-failed)", CS_RANK_ERROR },
+  [CS_PROBLEM_RESOURCE_UNSTABLE] = { "resource-unstable", "A resource has failed three times in five minutes", CS_RANK_ERROR, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_RESOURCE_DEGRADED] = { "resource-degraded", "A resource runs, but reports a fault. [Databases](replicated-databases.md#watching-replication) have a list of them", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_CHECK_FAILING] = { "check-failing", "A [health check](recovery.md#health-checks) is flaky, or is only reported", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_CHECK_UNPROVEN] = { "check-unproven", "A health check has never passed", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_CHECK_UNKNOWN] = { "check-unknown", "A health check cannot be run", CS_RANK_WARNING },
+  [CS_PROBLEM_SHELL_SYNTAX] = { "shell-syntax", "A stored command [needs a shell](recovery.md#commands)", CS_RANK_WARNING },
+  [CS_PROBLEM_RESOURCE_MAINTENANCE] = { "resource-maintenance", "The failures of a resource are ignored", CS_RANK_WARNING },
+  [CS_PROBLEM_CHECKPOINT_FAILED] = { "checkpoint-failed", "A [checkpoint](drift.md#checkpoints) cannot be saved or restored", CS_RANK_ERROR },
+  [CS_PROBLEM_CHECKPOINT_UNSAVED] = { "checkpoint-unsaved", "A checkpoint was edited on a standby, or fails its test", CS_RANK_WARNING, CS_URGENCY_LASTING },
+  [CS_PROBLEM_CHECKPOINT_REPLACED] = { "checkpoint-replaced", "A node's edits of a checkpoint were replaced", CS_RANK_WARNING },
+  [CS_PROBLEM_PROBE_UNANSWERED] = { "probe-unanswered", "A resource may run on a [silent node](reviews.md#nodes-that-do-not-answer)", CS_RANK_WARNING },
+  [CS_PROBLEM_STRAY_COPY] = { "stray-copy", "A resource [runs where the cluster did not start it](reviews.md#stray-copies)", CS_RANK_WARNING },
+  [CS_PROBLEM_OWN_SERVER] = { "own-server", "A node [ran the server when it joined](reviews.md#a-machine-that-joins), and is no standby for it", CS_RANK_WARNING },
+  [CS_PROBLEM_UPDATE_FAILED] = { "update-failed", "An [update](update.md#when-an-update-fails) has left a node paused", CS_RANK_ERROR },
+  [CS_PROBLEM_RESOURCE_AT_RISK] = { "resource-at-risk", "A [review](reviews.md) has found a risk", CS_RANK_WARNING, CS_URGENCY_LASTING },
+  [CS_PROBLEM_IDENTITY_SHARED] = { "identity-shared", "Two nodes have the same [LVM](storage.md#lvm) system ID", CS_RANK_ERROR },
+  [CS_PROBLEM_RESTART_PENDING] = { "restart-pending", "A change waits for a [reload](drift.md#servers-that-are-older-than-their-files) or start", CS_RANK_WARNING, CS_URGENCY_LISTED },
+  [CS_PROBLEM_CONFIGURATION_DIFFERS] = { "configuration-differs", "Files, packages or user IDs [differ](drift.md)", CS_RANK_WARNING, CS_URGENCY_LASTING },
+  [CS_PROBLEM_DEFINITION_CONFLICT] = { "definition-conflict", "A guest has [two definitions](virtual-machines.md#conflicts)", CS_RANK_ERROR },
+  [CS_PROBLEM_DEFINITION_UNSYNCED] = { "definition-unsynced", "A guest's definition was removed, or cannot be saved or installed", CS_RANK_WARNING },
+  [CS_PROBLEM_MONITOR_OUTDATED] = { "monitor-outdated", "Resources run code from before an [upgrade](upgrade.md)", CS_RANK_WARNING, CS_URGENCY_LISTED },
+  [CS_PROBLEM_DISK_NEARLY_FULL] = { "disk-nearly-full", "A [system disk](reviews.md#reviews) is filling up", CS_RANK_WARNING },
+  [CS_PROBLEM_PROBE_PORT_FAILED] = { "probe-port-failed", "The [`ProbePort`](network.md#external-load-balancers) cannot be opened", CS_RANK_WARNING },
+  [CS_PROBLEM_KEY_EXPOSED] = { "key-exposed", "An evicted or replaced machine still has the [cluster key](nodes.md#the-key-of-a-removed-machine)", CS_RANK_WARNING, CS_URGENCY_LASTING },
+  [CS_PROBLEM_KEY_MISSED] = { "key-missed", "A node was down when the [key](nodes.md#the-key-of-a-removed-machine) changed", CS_RANK_WARNING },
+  [CS_PROBLEM_OLD_DEFAULT] = { "old-default", "The cluster or a group still has the default of an earlier release. Set the property to any value", CS_RANK_WARNING, CS_URGENCY_LISTED },
 };
 
-/* clang-format off */
 static const struct
 {
   const char *action;
@@ -180,6 +182,12 @@ const char *
 cs_problem_kind_to_string (CsProblemKind kind)
 {
   return kinds[kind].name;
+}
+
+const char *
+cs_problem_kind_get_meaning (CsProblemKind kind)
+{
+  return kinds[kind].meaning;
 }
 
 const char *

@@ -166,6 +166,7 @@ typedef struct _CsProblem
 #define CS_ACKNOWLEDGEMENTS_FOLDER "/problems/acknowledged/"
 
 const char *cs_problem_kind_to_string (CsProblemKind kind);
+const char *cs_problem_kind_get_meaning (CsProblemKind kind);
 const char *cs_rank_to_string (CsRank rank);
 char *cs_problem_build_id (CsProblemKind kind, const char *name, CsNode *node);
 char *cs_problem_dup_common_id (const CsProblem *self);

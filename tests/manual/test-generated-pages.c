@@ -5,18 +5,22 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli-metrics.h"
+#include "cluster-event-kinds.h"
 #include "cluster-plain-value.h"
 #include "cluster-setting.h"
+#include "cs-problem.h"
 #include "cs-type-description.h"
 
 /*
- * Checks that docs/settings.md agrees with the property tables and the built-in modules. With --write, it updates the
- * page instead. The text before MARKER is written by hand.
+ * Checks that the lists in the manual agree with the tables in the code and the built-in modules. With --write, it
+ * updates the pages instead. The text outside BEGIN and END is written by hand.
  *
- * usage: test-settings-page [--write] PAGE DESCRIPTOR...
+ * usage: test-generated-pages [--write] FOLDER DESCRIPTOR...
  */
 
-#define MARKER "<!-- The rest of this page is generated. To update it, run: ./dev docs -->\n"
+#define BEGIN "<!-- Generated. To update it, run: ./dev docs -->\n"
+#define END "\n<!-- End of the generated part. -->\n"
 #define USUAL_TIMES                                                                                                    \
   "`LooksAlivePollIntervalMs=5s`, `IsAlivePollIntervalMs=1min`, `PendingTimeoutMs=3min`, `DeadlockTimeoutMs=5min`"
 #define HEADINGS "\n| Setting | Default | Values | Meaning |\n|---|---|---|---|\n"
@@ -162,56 +166,134 @@ add_type (GString *page, const ClusterResourceTable *table)
 }
 
 static void
-add_module (GString *page, const char *directory, const char *descriptor)
+load_module (GPtrArray *types, const char *descriptor)
 {
   g_autoptr (GKeyFile) keys = g_key_file_new ();
-  g_autofree char *name = NULL, *path = NULL;
-  g_auto (GStrv) types = NULL;
+  g_autofree char *directory = g_path_get_dirname (descriptor), *name = NULL, *path = NULL;
+  g_auto (GStrv) names = NULL;
   gpointer startup = NULL;
   GModule *module;
 
   if (!g_key_file_load_from_file (keys, descriptor, G_KEY_FILE_NONE, NULL))
     g_error ("cannot read %s", descriptor);
   name = g_key_file_get_string (keys, "Resource Type", "Module", NULL);
-  types = g_key_file_get_string_list (keys, "Resource Type", "Types", NULL, NULL);
+  names = g_key_file_get_string_list (keys, "Resource Type", "Types", NULL, NULL);
   path = g_build_filename (directory, name, NULL);
   module = g_module_open (path, G_MODULE_BIND_LOCAL);
   if (module == NULL || !g_module_symbol (module, CLUSTER_RESOURCE_STARTUP_SYMBOL, &startup))
     g_error ("%s", g_module_error ());
   g_module_make_resident (module);
-  for (guint i = 0; types[i] != NULL; i++)
-    add_type (page, ((ClusterResourceStartup) startup) (types[i], CLUSTER_RESOURCE_ABI, CLUSTER_RESOURCE_ABI, NULL));
+  for (guint i = 0; names[i] != NULL; i++)
+    g_ptr_array_add (types, (gpointer) ((ClusterResourceStartup) startup) (names[i], CLUSTER_RESOURCE_ABI,
+                                                                           CLUSTER_RESOURCE_ABI, NULL));
+}
+
+static void
+add_settings (GString *page, const GPtrArray *types)
+{
+  add_common_settings (page);
+  g_string_append (page, "\n## Built-in types\n\n    cluster resource set RESOURCE NAME=VALUE\n\n"
+                         "Unless a type names other values, its defaults are " USUAL_TIMES ".\n");
+  for (guint i = 0; i < types->len; i++)
+    add_type (page, types->pdata[i]);
+}
+
+static void
+add_type_names (GString *page, const GPtrArray *types)
+{
+  g_string_append (page, "\n| Type | Purpose |\n|---|---|\n");
+  for (guint i = 0; i < types->len; i++)
+    {
+      const ClusterResourceTable *table = types->pdata[i];
+
+      g_string_append_printf (page, "| [`%s`](settings.md#%s) | %s |\n", table->type_name, table->type_name,
+                              table->description);
+    }
+}
+
+static void
+add_events (GString *page, const GPtrArray *types)
+{
+  g_string_append (page, "\n| Kind | Severity | Meaning, where the name does not say it |\n|---|---|---|\n");
+  for (const ClusterEventKind *kind = cluster_event_kinds; kind->name != NULL; kind++)
+    g_string_append_printf (page, "| `%s` | %s | %s |\n", kind->name, kind->severity,
+                            kind->meaning != NULL ? kind->meaning : "");
+}
+
+static void
+add_problems (GString *page, const GPtrArray *types)
+{
+  g_string_append (page, "\n| Kind | Meaning |\n|---|---|\n");
+  for (CsProblemKind kind = 0; kind < CS_N_PROBLEM_KINDS; kind++)
+    g_string_append_printf (page, "| `%s` | %s |\n", cs_problem_kind_to_string (kind),
+                            cs_problem_kind_get_meaning (kind));
+}
+
+static void
+add_metrics (GString *page, const GPtrArray *types)
+{
+  const CliMetricInfo *metric;
+
+  g_string_append (page, "\n| Metric | Type | Labels | Meaning |\n|---|---|---|---|\n");
+  for (gsize i = 0; (metric = cli_metrics_get_info (i)) != NULL; i++)
+    {
+      g_autoptr (GString) labels = g_string_new (metric->labels);
+
+      g_string_replace (labels, " ", ", ", 0);
+      g_string_append_printf (page, "| `%s` | %s | %s | %s |\n", metric->name, metric->type, labels->str, metric->help);
+    }
+}
+
+static const struct
+{
+  const char *name;
+  void (*add) (GString *page, const GPtrArray *types);
+} pages[] = {
+  { "events.md", add_events },     { "metrics.md", add_metrics },           { "problems.md", add_problems },
+  { "settings.md", add_settings }, { "resource-types.md", add_type_names },
+};
+
+static gboolean
+check_page (const char *folder, gsize index, const GPtrArray *types, gboolean write)
+{
+  g_autofree char *path = g_build_filename (folder, pages[index].name, NULL), *old = NULL;
+  g_autoptr (GString) page = NULL;
+  g_autoptr (GError) error = NULL;
+  const char *begin = g_file_get_contents (path, &old, NULL, NULL) ? strstr (old, BEGIN) : NULL;
+  const char *end = begin != NULL ? strstr (begin, END) : NULL;
+
+  if (end == NULL)
+    {
+      g_printerr ("%s must have these lines:\n" BEGIN END, path);
+      return FALSE;
+    }
+  page = g_string_new_len (old, begin - old + (gssize) strlen (BEGIN));
+  pages[index].add (page, types);
+  g_string_append (page, end);
+  if (g_str_equal (page->str, old) || (write && g_file_set_contents (path, page->str, -1, &error)))
+    return TRUE;
+  if (error != NULL)
+    g_printerr ("%s\n", error->message);
+  else
+    g_printerr ("%s is out of date. To update it, run: ./dev docs\n", path);
+  return FALSE;
 }
 
 int
 main (int argc, char **argv)
 {
-  gboolean write = argc > 1 && g_str_equal (argv[1], "--write");
-  g_autofree char *old = NULL;
-  g_autoptr (GString) page = NULL;
-  g_autoptr (GError) error = NULL;
+  gboolean write = argc > 1 && g_str_equal (argv[1], "--write"), is_current = TRUE;
+  g_autoptr (GPtrArray) types = g_ptr_array_new ();
   char **arguments = argv + 1 + write;
 
-  if (g_strv_length (arguments) < 2 || !g_file_get_contents (arguments[0], &old, NULL, NULL) || !strstr (old, MARKER))
+  if (g_strv_length (arguments) < 2)
     {
-      g_printerr ("usage: test-settings-page [--write] PAGE DESCRIPTOR...\nPAGE must have the line: " MARKER);
+      g_printerr ("usage: test-generated-pages [--write] FOLDER DESCRIPTOR...\n");
       return EXIT_FAILURE;
     }
-  page = g_string_new_len (old, strstr (old, MARKER) - old + (gssize) strlen (MARKER));
-  add_common_settings (page);
-  g_string_append (page, "\n## Built-in types\n\n    cluster resource set RESOURCE NAME=VALUE\n\n"
-                         "Unless a type names other values, its defaults are " USUAL_TIMES ".\n");
   for (guint i = 1; arguments[i] != NULL; i++)
-    {
-      g_autofree char *directory = g_path_get_dirname (arguments[i]);
-
-      add_module (page, directory, arguments[i]);
-    }
-  if (g_str_equal (page->str, old) || (write && g_file_set_contents (arguments[0], page->str, -1, &error)))
-    return EXIT_SUCCESS;
-  if (error != NULL)
-    g_printerr ("%s\n", error->message);
-  else
-    g_printerr ("%s is out of date. To update it, run: ./dev docs\n", arguments[0]);
-  return EXIT_FAILURE;
+    load_module (types, arguments[i]);
+  for (gsize i = 0; i < G_N_ELEMENTS (pages); i++)
+    is_current &= check_page (arguments[0], i, types, write);
+  return is_current ? EXIT_SUCCESS : EXIT_FAILURE;
 }
