@@ -2,7 +2,7 @@
 #pragma once
 
 /* Every decision on which the safety of the data rests. These functions are pure, and a simulation tests them.
- * docs/database-elections.md gives the reasoning. */
+ * elections.md gives the reasoning. */
 
 #include "replica-marker.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-/* Takes the replicas away from a primary that may still be running. docs/database-elections.md gives the reasoning.
+/* Takes the replicas away from a primary that may still be running. elections.md gives the reasoning.
  *
  * A candidate seals the record before its election. The old primary can then no longer change its commit rule. Each
  * replica that reads the sealed record disconnects from that primary for good, and only then does its answer count. */

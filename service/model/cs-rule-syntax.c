@@ -8,7 +8,7 @@
 #include "cs-attributes.h"
 #include "cs-rule-syntax.h"
 
-/* One placement rule, evaluated while it is parsed. docs/attributes.md has the grammar. */
+/* One placement rule, evaluated while it is parsed. docs/placement.md has the grammar. */
 
 #define OPERATOR_CHARACTERS "=!<>"
 

@@ -11,7 +11,7 @@
  * A machine that is restored from a backup forgets entries that it has acknowledged. Two nodes can then commit
  * different entries at the same index: the history has forked. Such nodes ignore each other, which is as safe as a
  * partition. A node gives its history up only for a leader whose history more than half of all nodes have applied.
- * Without such a leader, an operator chooses by forcing quorum (docs/replication.md, tests/models/restore.pml).
+ * Without such a leader, an operator chooses by forcing quorum (protocol.md, tests/models/restore.pml).
  */
 
 #define STATE_GENERATION_FIELD 10

@@ -10,7 +10,7 @@
  *
  * A disk cannot judge, so the nodes do it for it. Each has a block of its own there; it writes what it wants, and only then reads what the
  * others wrote. Of two that want something at the same time at least one sees the other, so the witness never votes for both
- * (docs/replication.md, tests/models/witness.pml).
+ * (protocol.md, tests/models/witness.pml).
  */
 
 /* A disk that has not taken the last entry for so many heartbeats is not waited for. */

@@ -10,6 +10,7 @@ import re
 import sys
 from typing import Iterator
 
+FOLDERS = ["admin-gui", "cli", "data", "docs", "introspection", "lib", "plugins", "po", "service", "tests"]
 CODE = re.compile(r"^```.*?^```|`[^`\n]*`", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"\]\((?![a-z]+:)([^)#\s]*)(?:#([^)\s]*))?\)")
 
@@ -21,7 +22,7 @@ def list_anchors(page: pathlib.Path) -> set[str]:
 
 
 def list_faults(root: pathlib.Path) -> Iterator[str]:
-    for page in sorted([*root.glob("*.md"), *root.glob("docs/**/*.md"), *root.glob("tests/**/README.md")]):
+    for page in sorted([*root.glob("*.md"), *(page for top in FOLDERS for page in root.glob(f"{top}/**/*.md"))]):
         for file, anchor in LINK.findall(CODE.sub("", page.read_text(encoding="utf-8"))):
             target = page.parent / file if file else page
             if not target.exists():

@@ -6,7 +6,7 @@ usage: matrix.py plan RESULTS [NAME]...       starts the file RESULTS, and print
                                               the name --twin selects the events of the twin test
        matrix.py run RESULTS SITE             runs the site's cells in the lab CLUSTER_LAB
        matrix.py report RESULTS               prints the table, and exits with 1 unless all cells that can run passed
-       matrix.py markdown RESULTS             prints the table for docs/measured.md
+       matrix.py markdown RESULTS             prints the table for README.md
 """
 import dataclasses
 import json

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A failover of replicated PostgreSQL without fencing (docs/database-elections.md).
+/* A failover of replicated PostgreSQL without fencing (plugins/replicated-database/elections.md).
  *
  * Node 0 is the old primary, and it keeps running. Each of the N replicas may stand for election at any time, also
  * beside another candidate. There is no clock and no lease, and any process may wait for ever between two steps. That

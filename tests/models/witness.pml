@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* witness.pml - two nodes and a witness that is a disk (docs/replication.md)
+/* witness.pml - two nodes and a witness that is a disk (service/replication/protocol.md)
  *
  * The log between the nodes is that of commit.pml: every message may come late, twice, or never. The third voter is a disk without a
  * judgement of its own. Each node has a block there that only it writes: the epoch it wants, and how far the log goes that the witness

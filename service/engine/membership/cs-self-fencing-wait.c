@@ -17,7 +17,7 @@
 
 /*
  * What a lost node promised is waited for. A lease is dated from an answer of the node to whoever led. This leader counts from the last answer
- * that it got itself, or from when a majority made it leader, whichever was later: no lease began after that (docs/replication.md).
+ * that it got itself, or from when a majority made it leader, whichever was later: no lease began after that (service/replication/protocol.md).
  */
 
 /* Steady time when all that the node ran has ended; G_MAXINT64: nothing sees to that, or it may be heard again at any moment. */

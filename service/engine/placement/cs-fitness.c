@@ -18,7 +18,7 @@
 #include "cs-ties.h"
 
 /* Whether a node is fit for a group, by what has gone wrong there. cs_placement_why_not() says whether it may own the
- * group at all. Source: docs/reviews.md. */
+ * group at all. Source: README.md. */
 
 #define FREE_FAILOVERS 4
 

@@ -48,7 +48,7 @@ static const struct
   [CS_PROBLEM_NO_PRIMARY] = { "no-primary", "A clone [has no primary](troubleshooting.md#a-database-has-no-replica-or-no-primary)", CS_RANK_CRITICAL, CS_URGENCY_PROMPT, TRUE },
   [CS_PROBLEM_NO_REPLICA] = { "no-replica", "No other instance could be promoted", CS_RANK_WARNING, CS_URGENCY_RESERVE },
   [CS_PROBLEM_NO_STANDBY] = { "no-standby", "A group would [stay down](#the-forecast) after the loss of a node", CS_RANK_WARNING, CS_URGENCY_RESERVE },
-  [CS_PROBLEM_NO_ROOM] = { "no-room", "A group would stay down after the loss of a node, for lack of [room](capacity.md#capacity)", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_NO_ROOM] = { "no-room", "A group would stay down after the loss of a node, for lack of [room](placement.md#capacity)", CS_RANK_WARNING, CS_URGENCY_RESERVE },
   [CS_PROBLEM_OVER_CAPACITY] = { "over-capacity", "Running groups exceed a node's capacity", CS_RANK_WARNING },
   [CS_PROBLEM_STANDBY_FAILED] = { "standby-failed", "A node has a [failed start](troubleshooting.md#a-move-has-failed) or an [obstacle](reviews.md#reviews)", CS_RANK_WARNING },
   [CS_PROBLEM_STANDBY_UNREACHABLE] = { "standby-unreachable", "A standby has no gateway, or a closed port", CS_RANK_WARNING },

@@ -14,7 +14,7 @@
 #include "cs-traits.h"
 
 /* The paths that the reviews of a running unit have learned, for the reviews of all nodes. They are an a{ss} of paths
- * and the module's kinds, oldest first. Source: docs/drift.md. */
+ * and the module's kinds, oldest first. Source: plugins/generic-service/observer/README.md. */
 
 #define PATHS_MAX 500
 /* Names the unit that the paths belong to. */

@@ -18,7 +18,7 @@
 /* Whether a group would start without its data on another node, by the reviews of its inspected resources. Reviews end
  * with their node, so the owner also stores its findings in the database, in the format of a review. They name no node:
  * the data is with the owner, or else the last one. An empty record means no data, and a missing one that nobody has
- * looked yet. Source: docs/drift.md. */
+ * looked yet. Source: plugins/generic-service/inspection/README.md. */
 
 static gboolean
 is_data (const char *fact)
