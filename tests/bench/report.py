@@ -57,10 +57,12 @@ PARTS = {
 
 
 def describe_build(build):
-    project, options = (json.loads((build / f"meson-info/intro-{name}.json").read_text()) for name in ("projectinfo", "buildoptions"))
+    project, options, compilers = (json.loads((build / f"meson-info/intro-{name}.json").read_text())
+                                   for name in ("projectinfo", "buildoptions", "compilers"))
+    compiler = f"{compilers['host']['c']['id'].upper()} {compilers['host']['c']['version'].split('.')[0]}"
     values = {option["name"]: option["value"] for option in options}
     is_release = values["buildtype"] == "release" and not values["test-build"]
-    return f"{'release' if is_release else 'development'} build of {project['version']}"
+    return f"{'release' if is_release else 'development'} build of {project['version']} ({compiler})"
 
 
 def describe_host():

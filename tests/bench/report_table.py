@@ -47,4 +47,5 @@ def format_series(values, digits):
 
 def describe_runs(all_series):
     counts = sorted({len(series) for series in all_series if series})
-    return f"Medians and ranges of {' or '.join(map(str, counts))} runs." if sum(counts) > 1 else "One run."
+    span = " to ".join(map(str, sorted({*counts[:1], *counts[-1:]})))
+    return f"Medians and ranges of {span} runs." if sum(counts) > 1 else "One run."

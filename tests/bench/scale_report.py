@@ -97,5 +97,5 @@ def make_memory_table(figures: dict[str, Any]) -> Table:
     ours, theirs = figures["current"], figures["baseline"]
     ratio = ours / theirs
     table.add(["Memory per node: clusterd", format_figure(ours, "MB"), format_figure(theirs, "MB"),
-               format_figure(ratio, "×")], f"≤ {MEMORY_MAX_RATIO} ×", ratio <= MEMORY_MAX_RATIO, is_recorded=True)
+               format_figure(ratio, "×")], f"≤ {MEMORY_MAX_RATIO} ×", ratio <= MEMORY_MAX_RATIO)
     return table

@@ -43,6 +43,7 @@ RESULTS = {
 def record(results, *parts, page=PAGE, buildtype="release"):
     """Returns the new page and the finished process."""
     files = {"meson-info/intro-projectinfo": {"version": "9.9"},
+             "meson-info/intro-compilers": {"host": {"c": {"id": "gcc", "version": "16.2.0"}}},
              "meson-info/intro-buildoptions": [{"name": "buildtype", "value": buildtype},
                                                {"name": "test-build", "value": False}],
              **{f"bench/{part}": figures for part, figures in results.items()}}
@@ -66,7 +67,7 @@ class Report(unittest.TestCase):
     def test_only_labels_and_figures_change(self):
         page, _ = record(RESULTS, *RESULTS)
         self.assertEqual(remove_figures(page), remove_figures(PAGE))
-        self.assertEqual(page.count("release build of 9.9"), 5)
+        self.assertEqual(page.count("release build of 9.9 (GCC 16)"), 5)
         self.assertIn("| Memory (PSS), no resources | 777 MB | 888 MB |\n", page)
         self.assertIn("| 777 (776 to 779) | 1 (1 to 1) | 2 (2 to 2) |\n", page)
 
@@ -82,7 +83,8 @@ class Report(unittest.TestCase):
 
     def test_memory_is_judged_beside_the_baseline(self):
         page, done = record({"memory": {"resources": 10000, "current": 110, "baseline": 100}}, "memory")
-        self.assertIn("| Memory per node: clusterd | 110 MB | 100 MB | 1.10 × |\n", page)
+        self.assertIn("| Memory per node: clusterd | 110 MB | 100 MB | 1.10 × |", done.stdout)
+        self.assertEqual(page, PAGE)
         self.assertEqual(done.stderr.splitlines(), ["missed: Memory per node: clusterd"])
 
     def test_an_edit_of_a_checkpoint_is_judged_on_the_owner(self):

@@ -182,7 +182,8 @@ class Examples(ClusterCase):
     def test_what_the_manual_names_exists(self):
         verbs = {(verb["noun"], verb["verb"]) for verb in self.check_json("help")["items"]}
         examples = (SOURCE / "docs" / "man" / "cluster-examples.7").read_text().replace("\\-", "-").replace("\\(aq", "'")
-        written = re.findall(r"`cluster ([^`]*)`", (SOURCE / "docs" / "from-windows.md").read_text())
+        pages = "".join((SOURCE / "docs" / name).read_text() for name in ("from-windows.md", "script-reference.md"))
+        written = re.findall(r"`cluster ([^`]*)`", pages)
         written += re.findall(r"(?:^|\$\(|\| )cluster ([^#|\n]*)", examples, re.M)
         self.assertGreater(len(written), 100)
         for line in written:

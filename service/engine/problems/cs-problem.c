@@ -55,7 +55,7 @@ static const struct
   [CS_PROBLEM_OUTSIDE_UNPROVEN] = { "outside-check-unproven", "The [outside check](recovery.md#checks-from-outside) has never passed", CS_RANK_WARNING },
   [CS_PROBLEM_RESOURCE_FAILED] = { "resource-failed", "A resource [has failed](troubleshooting.md#a-group-has-failed)", CS_RANK_ERROR },
   [CS_PROBLEM_RESOURCE_UNSTABLE] = { "resource-unstable", "A resource has failed three times in five minutes", CS_RANK_ERROR, CS_URGENCY_PROMPT, TRUE },
-  [CS_PROBLEM_RESOURCE_DEGRADED] = { "resource-degraded", "A resource runs, but reports a fault. [Databases](replicated-databases.md#watching-replication) have a list of them", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_RESOURCE_DEGRADED] = { "resource-degraded", "A resource runs, but reports a fault. See also [the conditions of databases](script-reference.md#figures-and-conditions-of-a-replicated-database)", CS_RANK_WARNING, CS_URGENCY_RESERVE },
   [CS_PROBLEM_CHECK_FAILING] = { "check-failing", "A [health check](recovery.md#health-checks) is flaky, or is only reported", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
   [CS_PROBLEM_CHECK_UNPROVEN] = { "check-unproven", "A health check has never passed", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
   [CS_PROBLEM_CHECK_UNKNOWN] = { "check-unknown", "A health check cannot be run", CS_RANK_WARNING },
