@@ -7,6 +7,7 @@
 #include "cluster-text-file.h"
 #include "cs-config-read.h"
 #include "cs-config-values.h"
+#include "cs-migrate-config.h"
 #include "cs-migrate.h"
 #include "cs-secret.h"
 #include "cs-text-private.h"
@@ -96,53 +97,24 @@ build_dictionary (GHashTable *members, GVariant *kept)
   return cs_config_sort (dictionary);
 }
 
-/* Up to release 0.4, an export in format 2 left out all defaults. A missing line therefore keeps a stored one. */
+/* Gives the property with the @key its default. */
 static void
-reset (Reader *self, const char *key, const ClusterPropertySpec *spec, gboolean has_line)
+reset (Reader *self, const char *key, const ClusterPropertySpec *spec)
 {
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
 
-  if (stored == NULL || (self->format < 3 && !has_line && cs_config_is_default (spec, stored)))
-    return;
-  if (!cs_config_means_unset (self->format, spec, stored))
+  if (stored != NULL && !cs_config_means_unset (spec, stored))
     cs_transaction_delete (self->change, key);
 }
 
-static const CsChangedDefault *
-find_changed_default (Reader *self, const char *property)
+/* Returns: (transfer full) (nullable): the default of @property, if it must be stored */
+static GVariant *
+dup_stored_default (Reader *self, const char *property)
 {
-  return cs_migrate_find_default (self->section->object->kind->kind, self->section->type, property);
-}
+  const CsChangedDefault *changed =
+    cs_migrate_find_default (self->section->object->kind->kind, self->section->type, property);
 
-static gboolean
-is_text (GVariant *value, const char *text)
-{
-  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
-         && g_str_equal (g_variant_get_string (value, NULL), text);
-}
-
-/* For a property that the section does not mention. Format 2 keeps either default, and otherwise gives the former. */
-static void
-apply_changed_default (Reader *self, const char *key, const CsChangedDefault *changed)
-{
-  GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
-  g_autofree char *former = g_strdup_printf ("'%s'", changed->former), *warning = NULL;
-
-  if (is_text (stored, changed->value))
-    return;
-  if (self->format >= 3)
-    {
-      cs_transaction_set (self->change, key, g_variant_new_string (changed->value));
-      return;
-    }
-  if (stored != NULL && !is_text (stored, changed->former))
-    cs_transaction_delete (self->change, key);
-  warning = g_strdup_printf (
-    _ ("In format 2, a section without %s gets %s, while a command gives '%s'. Set the property, or use “format = 3”"),
-    changed->property, former, changed->value);
-  if (self->section->object->is_new
-      && !g_ptr_array_find_with_equal_func (self->import->warnings, warning, g_str_equal, NULL))
-    g_ptr_array_add (self->import->warnings, g_steal_pointer (&warning));
+  return changed != NULL ? g_variant_ref_sink (g_variant_new_string (changed->value)) : NULL;
 }
 
 static gboolean
@@ -152,7 +124,6 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, path);
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, path);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
-  const CsChangedDefault *changed = find_changed_default (self, path);
   g_autoptr (GVariant) meant = NULL;
   gboolean is_empty;
   CsKey parts;
@@ -162,12 +133,9 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   cs_tree_set (self->import->lines, key, g_variant_new_boolean (TRUE), wanted->line);
   if (wanted->members != NULL)
     wanted->value = build_dictionary (wanted->members, self->import->is_merge ? stored : NULL);
-  if (changed != NULL && wanted->value == NULL)
-    wanted->value = g_variant_ref_sink (g_variant_new_string (changed->value));
-  /* An export shows the former default for a missing key, and applying that is no change. */
-  is_empty = changed != NULL
-               ? stored == NULL && !object->is_new && is_text (wanted->value, changed->former)
-               : wanted->value == NULL || cs_config_means_unset (self->format, wanted->spec, wanted->value);
+  if (wanted->value == NULL)
+    wanted->value = dup_stored_default (self, path);
+  is_empty = wanted->value == NULL || cs_config_means_unset (wanted->spec, wanted->value);
   if (is_empty && is_essential (object, path))
     return cs_config_syntax_refuse (error, _ ("%s must not be empty"), path);
   if (stored != NULL && (is_empty || g_variant_get_size (wanted->value) <= 1)
@@ -179,7 +147,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
                    : cs_secret_unmask (wanted->value,
                                        cs_key_parse (key, &parts) && cs_secret_can_be_in (&parts) ? stored : NULL);
   if (is_empty)
-    reset (self, key, wanted->spec, TRUE);
+    reset (self, key, wanted->spec);
   else if (stored == NULL || !(cs_text_means_the_same (key, stored, meant) || is_equivalent (stored, meant, reference)))
     {
       if (wanted->spec != NULL && !cs_property_check (wanted->spec, wanted->value, error))
@@ -197,7 +165,7 @@ reset_private (const char *key, GVariant *value, guint64 revision, gpointer user
   g_autofree char *path = g_strconcat ("private/", name, NULL);
 
   if (!g_hash_table_contains (self->section->values, path) && self->source->exported (key, self->source->user_data))
-    reset (self, key, cs_config_find_spec (self->section->declared, name), FALSE);
+    reset (self, key, cs_config_find_spec (self->section->declared, name));
   return TRUE;
 }
 
@@ -212,19 +180,22 @@ reset_unmentioned (Reader *self, GError **error)
        spec->name != NULL; spec++)
     {
       g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
-      const CsChangedDefault *changed = find_changed_default (self, spec->name);
+      g_autoptr (GVariant) fallback = dup_stored_default (self, spec->name);
+      GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
 
       if (g_hash_table_contains (self->section->values, spec->name))
         continue;
       if (object->is_new && is_essential (object, spec->name))
         return cs_config_syntax_refuse (error, _ ("the %s “%s” has no %s"), object->kind->word, object->name,
                                         spec->name);
-      if (changed != NULL && (object->is_new || !self->import->is_merge))
-        apply_changed_default (self, key, changed);
-      else if (!self->import->is_merge && !is_essential (object, spec->name)
-               && cs_tree_lookup (self->source->tree, key, NULL) != NULL
+      if (fallback != NULL)
+        {
+          if ((object->is_new || !self->import->is_merge) && (stored == NULL || !g_variant_equal (stored, fallback)))
+            cs_transaction_set (self->change, key, fallback);
+        }
+      else if (!self->import->is_merge && !is_essential (object, spec->name) && stored != NULL
                && cs_config_has_property (self->source, object->kind, spec))
-        reset (self, key, spec, FALSE);
+        reset (self, key, spec);
     }
   if (!self->import->is_merge)
     cs_tree_visit (self->source->tree, folder, reset_private, self);
@@ -286,6 +257,7 @@ apply_section (Reader *self, const CsConfigObject *object, GError **error)
     return cs_config_syntax_locate_error (line, error);
   if (!cs_config_values_read (&section, error))
     return FALSE;
+  cs_migrate_config_section (&section, self->format, self->import->is_merge, self->change);
   self->section = &section;
   is_done =
     (check_place (self, error) && reset_unmentioned (self, error)) || cs_config_syntax_locate_error (line, error);
@@ -298,7 +270,8 @@ apply_section (Reader *self, const CsConfigObject *object, GError **error)
     {
       CsConfigValue *value = g_hash_table_lookup (section.values, path->data);
 
-      is_done = apply_value (self, path->data, value, error) || cs_config_syntax_locate_error (value->line, error);
+      is_done = value->is_settled || apply_value (self, path->data, value, error)
+                || cs_config_syntax_locate_error (value->line, error);
     }
   self->section = NULL;
   return is_done;

@@ -267,28 +267,19 @@ cs_config_is_default (const ClusterPropertySpec *spec, GVariant *value)
 
 /**
  * cs_config_means_unset:
- * @format: 2 or 3
  * @spec: (nullable): a property
  * @value: a value
  *
  * A value that a user has set can act differently from the same value as a default. Format 3 therefore keeps all but
- * empty ones. Format 2 keeps only those that recovery tells apart, so that its files do not begin to differ from the
- * cluster.
+ * empty ones.
  *
  * Returns: whether @value is neither exported nor stored
  */
 gboolean
-cs_config_means_unset (guint format, const ClusterPropertySpec *spec, GVariant *value)
+cs_config_means_unset (const ClusterPropertySpec *spec, GVariant *value)
 {
-  static const char *const kept[] = { "CheckTimeoutMs",       "DiskErrorTimeoutMs",    "HangTimeoutMs",
-                                      "HealthCheckAction",    "HealthCheckIntervalMs", "HealthCheckMisses",
-                                      "HealthCheckTimeoutMs", "PendingTimeoutMs",      "RestartAfterUpgrade",
-                                      "RestartThreshold",     "StopGraceMs",           NULL };
-
-  if (spec == NULL || !cs_config_is_default (spec, value))
+  if (!cs_config_is_default (spec, value))
     return FALSE;
-  if (format < 3)
-    return !g_strv_contains (kept, spec->name);
   return g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? *g_variant_get_string (value, NULL) == '\0'
                                                              : g_variant_get_size (value) == 0;
 }

@@ -92,6 +92,6 @@ GVariant *cs_config_translate (const CsConfigReference *reference,
                                GError **error);
 GVariant *cs_config_sort (GVariant *value);
 gboolean cs_config_is_default (const ClusterPropertySpec *spec, GVariant *value);
-gboolean cs_config_means_unset (guint format, const ClusterPropertySpec *spec, GVariant *value);
+gboolean cs_config_means_unset (const ClusterPropertySpec *spec, GVariant *value);
 
 G_END_DECLS

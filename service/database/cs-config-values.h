@@ -11,6 +11,7 @@ G_BEGIN_DECLS
  * @spec: (nullable): the property; %NULL for a private property that no type declares
  * @value: (nullable): the value, with ids in place of names; %NULL asks for the default
  * @members: (nullable): for a dictionary that is given entry by entry, its entries; a %NULL value removes an entry
+ * @is_settled: the conversion of an earlier format has dealt with the property
  *
  * What a section says about one property.
  */
@@ -20,6 +21,7 @@ typedef struct
   const ClusterPropertySpec *spec;
   GVariant *value;
   GHashTable *members;
+  gboolean is_settled;
 } CsConfigValue;
 
 /**

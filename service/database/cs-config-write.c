@@ -6,6 +6,7 @@
 #include "cluster-plain-value.h"
 #include "cs-config-syntax.h"
 #include "cs-config-write.h"
+#include "cs-migrate-config.h"
 #include "cs-migrate.h"
 #include "cs-secret.h"
 
@@ -135,6 +136,12 @@ write_property (GString *text, const ClusterPropertySpec *specs, const ClusterPr
     }
 }
 
+static gboolean
+is_omitted (Writer *self, const ClusterPropertySpec *spec, GVariant *value)
+{
+  return self->format == 2 ? cs_migrate_config_omits (spec, value) : cs_config_means_unset (spec, value);
+}
+
 static void
 write_common (Writer *self, const Object *object, const ClusterPropertySpec *specs, const ClusterPropertySpec *spec)
 {
@@ -149,7 +156,7 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
     stored = former = g_variant_ref_sink (g_variant_new_string (changed->former));
   if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (spec->type))
       || !cs_config_has_property (self->source, object->kind, spec)
-      || (changed == NULL && cs_config_means_unset (self->format, spec, stored)))
+      || (changed == NULL && is_omitted (self, spec, stored)))
     return;
   named = reference != NULL ? cs_config_translate (reference, stored, id_to_name, self, NULL) : NULL;
   if (named != NULL && reference->is_set)
@@ -179,7 +186,7 @@ write_private (const char *key, GVariant *value, guint64 revision, gpointer user
       cs_config_syntax_append_value (self->text, name);
       g_string_append (self->text, " is a secret and stays in the database\n");
     }
-  else if (cs_config_means_unset (self->format, spec, value))
+  else if (is_omitted (self, spec, value))
     return TRUE;
   else if (spec != NULL && cs_config_syntax_is_word (name) && cs_config_find_spec (common, name) == NULL
            && g_ascii_strcasecmp (name, "private") != 0)

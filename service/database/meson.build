@@ -10,7 +10,7 @@ endif
 database_dep = declare_dependency(
   link_with: static_library('cluster-database',
     files('cs-aside.c', 'cs-backup.c',
-      'cs-config-objects.c', 'cs-config-read.c', 'cs-config-schema.c', 'cs-config-syntax.c', 'cs-config-values.c', 'cs-config-write.c',
+      'cs-config-objects.c', 'cs-config-read.c', 'cs-config-schema.c', 'cs-config-syntax.c', 'cs-config-values.c', 'cs-config-write.c', 'cs-migrate-config.c',
       'cs-database-calls-config.c', 'cs-database-answers.c', 'cs-database-backup.c', 'cs-database-calls-cluster.c', 'cs-database-calls-undo.c',
       'cs-database-calls-read.c', 'cs-database-calls-write.c', 'cs-database-calls.c', 'cs-database-clock.c', 'cs-database-cluster.c',
       'cs-database-file.c', 'cs-database-pump.c', 'cs-database-query.c', 'cs-database-renew.c', 'cs-database-status.c',

@@ -163,7 +163,7 @@ cs_failure_logs_add_event (CsFailureLogs *self, GVariant *event)
   schedule (self);
 }
 
-/* Release 0.3 stored the lines of a unit as they were, and a value may have been marked as a secret since. */
+/* A value may have been marked as a secret after the lines were stored. */
 static GVariant *
 scrub_lines (GVariant *lines, GPtrArray *secrets)
 {

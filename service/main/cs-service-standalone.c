@@ -1,47 +1,29 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-attributes.h"
 #include "cs-database-cluster.h"
 #include "cs-first-start.h"
 #include "cs-lease-record.h"
+#include "cs-migrate.h"
 #include "cs-service-private.h"
 
 /* With --standalone there is no network, so the service itself gives the engine a membership of one and a lease. */
 
-/* Release 0.3 stored no boot id for a standalone node, so the engine cannot tell that the machine has rebooted. */
-static void
-record_stop (CsService *self)
-{
-  CsNode *node = cs_model_get_node (self->model, CS_FIRST_NODE_ID);
-  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  g_autoptr (CsTransaction) change = cs_transaction_new ();
-
-  if (*cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID) != '\0')
-    return;
-  cs_attributes_drop_transient (self->model, change, node->id);
-  if (groups->len > 0)
-    {
-      cs_transaction_set (change, "/nodes/" CS_FIRST_NODE_ID "/Membership", g_variant_new_string (CS_MEMBERSHIP_DOWN));
-      cs_transaction_set (change, "/nodes/" CS_FIRST_NODE_ID "/BootId", g_variant_new_string ("unknown"));
-    }
-  if (!cs_transaction_is_empty (change))
-    cs_database_submit (self->database, g_steal_pointer (&change), 0, NULL, NULL);
-}
-
-/* The boot id lasts as long as the run directory, through which the resource monitors are found. Release 0.3 left the
- * same file empty. */
+/* The boot id lasts as long as the run directory, through which the resource monitors are found. */
 static char *
 load_boot_id (CsService *self)
 {
   g_autofree char *path = g_build_filename (self->options.run_dir, "attributes.current", NULL);
   g_autofree char *boot_id = NULL;
   g_autoptr (GError) error = NULL;
+  CsTransaction *reboot = NULL;
 
   if (!g_file_get_contents (path, &boot_id, NULL, NULL))
-    record_stop (self);
+    reboot = cs_migrate_standalone_reboot (self->model, cs_model_get_node (self->model, CS_FIRST_NODE_ID));
   else if (g_uuid_string_is_valid (boot_id))
     return g_steal_pointer (&boot_id);
+  if (reboot != NULL)
+    cs_database_submit (self->database, reboot, 0, NULL, NULL);
   g_free (boot_id);
   boot_id = g_uuid_string_random ();
   if (!g_file_set_contents_full (path, boot_id, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, &error))

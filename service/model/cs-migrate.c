@@ -3,16 +3,19 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-attributes.h"
 #include "cs-checkpoint-chunks.h"
 #include "cs-checkpoint.h"
 #include "cs-key.h"
 #include "cs-kind.h"
 #include "cs-level.h"
 #include "cs-migrate.h"
-#include "cs-overlay.h"
 #include "cs-traits.h"
 
 /* Brings what earlier releases stored in the cluster database into today's form. */
+
+/* The key of a former default, below this prefix, exists until somebody chooses a value. No export or backup has it. */
+#define INHERITED_PREFIX "/names/old-defaults"
 
 static const CsChangedDefault changed_defaults[] = {
   { CS_OBJECT_CLUSTER, "OnLeaseLost", "auto", "terminate" },
@@ -35,6 +38,93 @@ applies (const CsChangedDefault *changed, CsObjectKind kind, const CsResourceTyp
   return kind != CS_OBJECT_RESOURCE
          || (type != NULL && type->traits != NULL
              && g_hash_table_contains (type->traits, CS_TRAIT_SAFE_WITHOUT_FENCING));
+}
+
+static gboolean
+is_former (const CsChangedDefault *changed, GVariant *value)
+{
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
+         && g_str_equal (g_variant_get_string (value, NULL), changed->former);
+}
+
+/* Returns: (nullable): the entry of the property with the @key, whatever the type of a resource */
+static const CsChangedDefault *
+find_by_key (const char *key)
+{
+  CsKey parts;
+
+  if (!cs_key_parse (key, &parts))
+    return NULL;
+  for (guint i = 0; i < G_N_ELEMENTS (changed_defaults); i++)
+    if (cs_key_is (&parts, changed_defaults[i].kind, changed_defaults[i].property))
+      return &changed_defaults[i];
+  return NULL;
+}
+
+/* Returns: (nullable): the type of the resource that has the key with these @parts */
+static CsResourceType *
+find_type (CsModel *model, CsOverlay *after, const char *key, const CsKey *parts)
+{
+  g_autofree char *object = g_strndup (key, parts->object_length);
+  const char *name = parts->kind == CS_OBJECT_RESOURCE ? cs_overlay_get_string (after, object, "Type") : NULL;
+
+  return name != NULL ? cs_model_get_type_by_name (model, name) : NULL;
+}
+
+static void
+inherit (CsTransaction *change, const char *key, const CsChangedDefault *changed)
+{
+  g_autofree char *mark = g_strconcat (INHERITED_PREFIX, key, NULL);
+
+  cs_transaction_set (change, key, g_variant_new_string (changed->former));
+  cs_transaction_set (change, mark, g_variant_new_boolean (TRUE));
+}
+
+/* Stores the former defaults that the existing @object lacks. @change fails if they are written meanwhile. */
+static void
+inherit_missing (CsModel *model, CsTransaction *change, const char *object, CsObjectKind kind, CsResourceType *type)
+{
+  g_autofree char *name_key = g_strconcat (object, "/Name", NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (changed_defaults); i++)
+    {
+      g_autofree char *key = g_strconcat (object, "/", changed_defaults[i].property, NULL);
+
+      if (!applies (&changed_defaults[i], kind, type) || cs_tree_lookup (cs_model_get_tree (model), key, NULL) != NULL)
+        continue;
+      cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
+      cs_transaction_add_condition (change, CS_CONDITION_ABSENT, key, NULL, 0);
+      inherit (change, key, &changed_defaults[i]);
+    }
+}
+
+/* Stores the former default if @key is deleted, or creates a resource that lacks it. */
+static void
+inherit_for_key (CsModel *model, CsOverlay *after, CsTransaction *change, const char *key)
+{
+  CsKey parts;
+
+  if (!cs_key_parse (key, &parts))
+    return;
+  for (guint i = 0; i < G_N_ELEMENTS (changed_defaults); i++)
+    {
+      const CsChangedDefault *changed = &changed_defaults[i];
+      g_autofree char *own = NULL;
+
+      if (!cs_key_is (&parts, changed->kind, changed->property) && !cs_key_is (&parts, changed->kind, "Type"))
+        continue;
+      own = cs_key_sibling (key, &parts, changed->property);
+      if (cs_overlay_lookup (after, own) == NULL
+          && applies (changed, parts.kind, find_type (model, after, key, &parts)))
+        inherit (change, own, changed);
+    }
+}
+
+static gboolean
+forget_mark_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  cs_transaction_delete (user_data, key);
+  return TRUE;
 }
 
 /* No release after 0.3 records the event `owner-assigned`. Returns: whether @kinds was replaced */
@@ -181,8 +271,17 @@ cs_migrate_keep_former_defaults (CsPropertyTable *table, CsObjectKind kind)
       }
 }
 
-/* Gives the values that an import, a restore or an undo brings their present names. Those that @tree already has are
- * left out. */
+/* Whether the object has the former default at @key, and nobody has chosen it. */
+gboolean
+cs_migrate_is_inherited (CsTree *tree, const char *key)
+{
+  g_autofree char *mark = g_strconcat (INHERITED_PREFIX, key, NULL);
+
+  return cs_tree_lookup (tree, key, NULL) == NULL || cs_tree_lookup (tree, mark, NULL) != NULL;
+}
+
+/* Gives the values that an import, a restore or an undo brings their present names. Changes that would leave the
+ * meaning of @tree as it is are left out. */
 void
 cs_migrate_change (CsModel *model, CsTree *tree, CsTransaction *change)
 {
@@ -191,21 +290,65 @@ cs_migrate_change (CsModel *model, CsTree *tree, CsTransaction *change)
   for (guint i = change->changes->len; i-- > 0;)
     {
       CsChange *one = change->changes->pdata[i];
-      g_autofree char *object = NULL;
-      const char *type_name;
-      GVariant *stored;
+      GVariant *stored = cs_tree_lookup (tree, one->key, NULL);
+      const CsChangedDefault *changed;
+      CsResourceType *type;
+      gboolean is_same;
       CsKey parts;
 
-      if (one->kind != CS_CHANGE_SET || !cs_key_parse (one->key, &parts))
+      if (one->kind == CS_CHANGE_DELETE_TREE || !cs_key_parse (one->key, &parts))
         continue;
-      object = g_strndup (one->key, parts.object_length);
-      type_name = parts.kind == CS_OBJECT_RESOURCE ? cs_overlay_get_string (after, object, "Type") : NULL;
-      if (!rename_value (&parts, type_name != NULL ? cs_model_get_type_by_name (model, type_name) : NULL, &one->value))
-        continue;
-      stored = cs_tree_lookup (tree, one->key, NULL);
-      if (stored != NULL && g_variant_equal (stored, one->value))
+      type = find_type (model, after, one->key, &parts);
+      changed = parts.is_private ? NULL : cs_migrate_find_default (parts.kind, type, parts.property);
+      if (one->kind == CS_CHANGE_SET)
+        is_same = rename_value (&parts, type, &one->value) && stored != NULL && g_variant_equal (stored, one->value);
+      else
+        is_same = changed != NULL && is_former (changed, stored);
+      if (is_same)
         g_ptr_array_remove_index (change->changes, i);
     }
+}
+
+/* Completes a client's @change, whose result is @after. A value that it sets is a choice. Where it would leave a key
+ * missing, its data is old, and the former default is stored. */
+void
+cs_migrate_complete_change (CsModel *model, CsOverlay *after, CsTransaction *change)
+{
+  for (guint i = 0, count = change->changes->len; i < count; i++)
+    {
+      const CsChange *one = change->changes->pdata[i];
+
+      if (one->kind == CS_CHANGE_DELETE_TREE || find_by_key (one->key) != NULL)
+        {
+          g_autofree char *marks =
+            g_strconcat (INHERITED_PREFIX, one->key, one->kind == CS_CHANGE_DELETE_TREE ? "/" : "", NULL);
+
+          cs_tree_visit (after->base, marks, forget_mark_cb, change);
+        }
+      inherit_for_key (model, after, change, one->key);
+    }
+}
+
+/* Returns: (transfer full) (nullable): the transaction that stores every former default that a missing key stands for
+ */
+CsTransaction *
+cs_migrate_former_defaults (CsModel *model)
+{
+  g_autoptr (GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
+
+  inherit_missing (model, change, "/cluster", CS_OBJECT_CLUSTER, NULL);
+  for (guint i = 0; i < resources->len; i++)
+    {
+      const CsResource *resource = resources->pdata[i];
+      g_autofree char *object = g_strconcat (cs_kinds[CS_OBJECT_RESOURCE].folder, resource->id, NULL);
+
+      inherit_missing (model, change, object, CS_OBJECT_RESOURCE, resource->type);
+    }
+  if (change->changes->len == 0)
+    return NULL;
+  change->summary = g_strdup (_ ("The defaults of an earlier release were stored"));
+  return g_steal_pointer (&change);
 }
 
 /* Makes the empty @change give the stored values their present names, once no node knows only the former ones.
@@ -264,4 +407,25 @@ cs_migrate_checkpoint (CsTree *tree, const char *resource_id, const char *path)
   if (*node != '\0')
     add_author (change, tree, folder, node);
   return g_steal_pointer (&change);
+}
+
+/* Up to release 0.3, a standalone node had no boot ID, so the engine cannot tell that its machine has rebooted.
+ * Returns: (transfer full) (nullable): the transaction that records the reboot of such a node */
+CsTransaction *
+cs_migrate_standalone_reboot (CsModel *model, const CsNode *node)
+{
+  g_autoptr (GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
+  g_autofree char *membership = g_strconcat (cs_kinds[CS_OBJECT_NODE].folder, node->id, "/Membership", NULL);
+  g_autofree char *boot_id = g_strconcat (cs_kinds[CS_OBJECT_NODE].folder, node->id, "/BootId", NULL);
+
+  if (*cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID) != '\0')
+    return NULL;
+  cs_attributes_drop_transient (model, change, node->id);
+  if (groups->len > 0)
+    {
+      cs_transaction_set (change, membership, g_variant_new_string (CS_MEMBERSHIP_DOWN));
+      cs_transaction_set (change, boot_id, g_variant_new_string ("unknown"));
+    }
+  return cs_transaction_is_empty (change) ? NULL : g_steal_pointer (&change);
 }

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
+#include "cs-migrate.h"
 #include "cs-raise-level.h"
 
 /* Cluster.RaiseProtocolLevel: once all nodes were updated, the cluster may use what the new version brings. */
@@ -117,6 +118,7 @@ cs_raise_level (CsModel    *model,
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   guint level = find_level (database, nodes);
   g_autoptr(GError) error = NULL;
+  CsTransaction *defaults;
   Raising *raising;
 
   if (request->plan)
@@ -131,6 +133,9 @@ cs_raise_level (CsModel    *model,
       cs_request_return_error (request, error);
       return;
     }
+  defaults = cs_migrate_former_defaults (model);
+  if (defaults != NULL)
+    cs_database_submit (database, defaults, request->timeout_ms, NULL, NULL);
   raising = g_new0 (Raising, 1);
   raising->model = g_object_ref (model);
   raising->database = g_object_ref (database);

@@ -188,6 +188,19 @@ class Defaults(ServiceCase):
                        "[resource address]\nSafeWithoutFencing =\n", "--merge")
             self.assertEqual(self.list_changed_defaults(), new)
 
+    def test_old_data_stores_the_former_defaults(self) -> None:
+        self.apply(FORMAT_3)
+        lines = self.check("config export").splitlines(keepends=True)
+        old = "".join(line for line in lines if line.split(" ")[0] not in CHANGED_DEFAULTS)
+        for start in self.check("config export"), self.empty:
+            self.apply(start)
+            self.apply(old)
+            stored = [line for line in self.check("config export").splitlines() if line.startswith(CHANGED_DEFAULTS)]
+            self.assertEqual(sorted(stored), ["OnLeaseLost = 'terminate'", "OnStopFailure = 'block'",
+                                              "SafeWithoutFencing = 'no'", "SafeWithoutFencing = 'no'"])
+            self.assertFalse(json.loads(self.apply(old, "--json"))["items"][0]["changed"])
+            self.check("config diff -", 0, old.encode())
+
     def test_a_retired_event_kind_gets_its_successor(self) -> None:
         text = "format = 3\n[alert ops]\nProgram = /bin/true\nKinds = owner-assigned,failover\n"
         self.apply(text, "--merge")

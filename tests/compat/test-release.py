@@ -140,6 +140,20 @@ class StoredData(Installed):
         self.assertEqual(cluster("database", "get", "/applications/shop/motto").stdout, "always open\n")
         self.assertEqual(list((self.place / "state").glob("*damaged*")), [])
 
+    def test_raising_the_level_stores_the_defaults(self) -> None:
+        cluster = self.open_database()
+        before = cluster("config", "export", "--format=3").stdout
+        cluster("cluster", "raise-level", "--yes")
+        self.assertEqual(cluster("config", "export", "--format=3").stdout, before)
+        for step in "raise", "restore":
+            if step == "restore":
+                cluster("cluster", "set", "OnLeaseLost=keep")
+                cluster("database", "restore", shutil.copy(RELEASE / "backup.db", self.place), "--yes",
+                        "--confirm=fixture")
+            stored = cluster("config", "export").stdout
+            for name in "OnLeaseLost", "OnStopFailure", "SafeWithoutFencing":
+                self.assertIn(f"\n{name} = '{re.search(f'{name} = (.+)', before)[1]}'\n", stored, step)
+
     def test_snapshot(self):
         cluster = self.tree.client("unix:path=/nonexistent")
         self.assert_samples(

@@ -3,6 +3,7 @@
 
 #include "cs-commit.h"
 #include "cs-level.h"
+#include "cs-migrate.h"
 #include "cs-problem-watch.h"
 #include "team-problems.h"
 
@@ -67,6 +68,13 @@ START_TEST (old_defaults_are_listed_until_a_value_is_chosen)
   team_set ("resource:web-0", "{'SafeWithoutFencing': <'yes'>}");
   drop ("/cluster/OnLeaseLost");
   drop ("/cluster/OnStopFailure");
+  assert_problems ("old-default old-default:web");
+  cs_engine_commit_own (team->nodes[0].engine, cs_migrate_former_defaults (team->nodes[0].model), NULL, "");
+  team_flush (&team->nodes[0]);
+  team_run (team, 1000);
+  ck_assert_ptr_null (cs_migrate_former_defaults (team->nodes[1].model));
+  ck_assert_str_eq (g_variant_get_string (cs_tree_lookup (cs_model_get_tree (team->nodes[1].model), key, NULL), NULL),
+                    "no");
   ck_assert_str_eq (get_setting (CS_CLUSTER_ON_LEASE_LOST), "terminate");
   ck_assert_str_eq (get_setting (CS_CLUSTER_ON_STOP_FAILURE), "block");
   assert_problems ("old-default old-default:web");

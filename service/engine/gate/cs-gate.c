@@ -248,6 +248,7 @@ examine (CsGate *gate, CsTransaction *change)
       || !cs_gate_check_alerts (gate) || !cs_gate_check_clones (gate, change) || !cs_gate_authorize (gate)
       || !pass_inspection (gate) || !check_whole (gate))
     return FALSE;
+  cs_migrate_complete_change (gate->engine->model, gate->after, change);
   cs_gate_remember_marks (gate, change);
   cs_gate_explain_released_units (gate);
   if (!gate->request->plan)

@@ -7,22 +7,20 @@
 #include "cs-engine-state.h"
 #include "cs-find.h"
 #include "cs-level.h"
+#include "cs-migrate.h"
 #include "cs-object-keys.h"
 #include "cs-phrase.h"
 #include "cs-safety.h"
 #include "cs-traits.h"
 
-/*
- * Objects that still have the default of an earlier release; see CsChangedDefault. Any stored value is a choice, and
- * ends the problem.
- */
+/* Objects that still have the default of an earlier release; see CsChangedDefault. Setting any value ends that. */
 
 static gboolean
-is_unset (CsProblemSet *set, CsObjectKind kind, const char *id, const char *property)
+is_inherited (CsProblemSet *set, CsObjectKind kind, const char *id, const char *property)
 {
   g_autofree char *key = cs_engine_key (kind, id, property);
 
-  return cs_tree_lookup (cs_model_get_tree (set->engine->model), key, NULL) == NULL;
+  return cs_migrate_is_inherited (cs_model_get_tree (set->engine->model), key);
 }
 
 /* @command lacks only the setting. */
@@ -39,8 +37,8 @@ offer (CsProblem *problem, const char *path, const char *description, const char
 static void
 check_cluster (CsProblemSet *set)
 {
-  gboolean terminates = is_unset (set, CS_OBJECT_CLUSTER, "", "OnLeaseLost");
-  gboolean blocks = is_unset (set, CS_OBJECT_CLUSTER, "", "OnStopFailure");
+  gboolean terminates = is_inherited (set, CS_OBJECT_CLUSTER, "", "OnLeaseLost");
+  gboolean blocks = is_inherited (set, CS_OBJECT_CLUSTER, "", "OnStopFailure");
   g_autoptr (GString) details = g_string_new (NULL);
   CsProblem *problem;
 
@@ -68,7 +66,7 @@ static gboolean
 lacks_only_setting (CsProblemSet *set, const CsResource *resource)
 {
   return cs_resource_has_trait (resource, CS_TRAIT_SAFE_WITHOUT_FENCING)
-         && is_unset (set, CS_OBJECT_RESOURCE, resource->id, "SafeWithoutFencing");
+         && is_inherited (set, CS_OBJECT_RESOURCE, resource->id, "SafeWithoutFencing");
 }
 
 /* The setting changes nothing while another resource of the group needs fencing. */
