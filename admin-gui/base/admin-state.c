@@ -98,18 +98,12 @@ state_of_cluster (ClusterObject *object)
   return admin_state_find (g_variant_get_boolean (quorate) ? "quorate" : "inquorate");
 }
 
-/* A node without quorum cannot know that another is down. A service older than 0.4 does not say so itself. */
 static gboolean
 is_unreachable (ClusterObject *node)
 {
-  ClusterClient *client = cluster_object_get_client (node);
-  ClusterObject *quorum = client != NULL ? CLUSTER_OBJECT (cluster_client_get_quorum (client)) : NULL;
   g_autoptr(GVariant) unreachable = cluster_object_get_value (node, "Unreachable");
-  g_autoptr(GVariant) quorate = quorum != NULL ? cluster_object_get_value (quorum, "Quorate") : NULL;
 
-  if (unreachable != NULL)
-    return g_variant_get_boolean (unreachable);
-  return admin_value_is (node, "State", "down") && quorate != NULL && !g_variant_get_boolean (quorate);
+  return unreachable != NULL && g_variant_get_boolean (unreachable);
 }
 
 /**

@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cluster-snapshot-kind.h"
+#include "cluster-snapshot-migrate.h"
 #include "cluster-snapshot.h"
 #include "cluster-text-file.h"
 
@@ -129,6 +130,7 @@ cluster_snapshot_new_parsed (const char  *text,
                                    ? g_variant_parse (G_VARIANT_TYPE_VARDICT, text, text + length, NULL, NULL) : NULL;
   g_autoptr(GVariant) objects = contents != NULL ? g_variant_lookup_value (contents, "objects", CLUSTER_SNAPSHOT_OBJECTS_TYPE) : NULL;
   g_autoptr(GVariant) events = contents != NULL ? g_variant_lookup_value (contents, "events", CLUSTER_SNAPSHOT_EVENTS_TYPE) : NULL;
+  g_autoptr(GVariant) migrated = NULL;
   const char *configuration = NULL;
   guint32 format = 0;
   guint64 time_us = 0;
@@ -146,7 +148,8 @@ cluster_snapshot_new_parsed (const char  *text,
       return NULL;
     }
   g_variant_lookup (contents, "configuration", "&s", &configuration);
-  return cluster_snapshot_new (time_us, objects, events, configuration);
+  migrated = cluster_snapshot_migrate (objects);
+  return cluster_snapshot_new (time_us, migrated, events, configuration);
 }
 
 /**

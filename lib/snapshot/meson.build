@@ -4,6 +4,7 @@ cluster_snapshot_dep = declare_dependency(
   link_with: static_library('cluster-snapshot',
     'cluster-comparison.c',
     'cluster-snapshot-kind.c',
+    'cluster-snapshot-migrate.c',
     'cluster-snapshot.c',
     include_directories: root_inc,
     dependencies: [gio_dep, cluster_error_dep, cluster_protocol_dep, cluster_text_dep, introspection_dep],

@@ -60,6 +60,34 @@ START_TEST (it_is_read_as_it_was_written)
 }
 END_TEST
 
+START_TEST (an_old_snapshot_without_quorum_has_unreachable_nodes)
+{
+  const char *form = "{objectpath '/org/cluster/Cluster': {'org.cluster.Quorum': {'Quorate': <%s>}},"
+                     " '/org/cluster/node/1': {'org.cluster.Node': {'State': <'up'>}},"
+                     " '/org/cluster/node/2': {'org.cluster.Node': {'State': <'down'>}},"
+                     " '/org/cluster/node/3': {'org.cluster.Node': {'State': <'down'>, 'Unreachable': <false>}}}";
+  g_autoptr(GString) objects = g_string_new (form);
+  g_autoptr(ClusterSnapshot) old = NULL, read = NULL;
+  g_autofree char *text = NULL;
+
+  g_string_replace (objects, "%s", _i ? "true" : "false", 1);
+  old = make (objects->str);
+  text = cluster_snapshot_print (old);
+  read = cluster_snapshot_new_parsed (text, strlen (text), NULL);
+  for (guint i = 1; i <= 3; i++)
+    {
+      g_autofree char *path = g_strdup_printf ("/org/cluster/node/%u", i);
+      g_autoptr(GVariant) interfaces = g_variant_lookup_value (read->objects, path, NULL);
+      g_autoptr(GVariant) node = g_variant_lookup_value (interfaces, "org.cluster.Node", NULL);
+      gboolean is_unreachable = FALSE;
+
+      ck_assert (g_variant_lookup (node, "State", "&s", NULL));
+      g_variant_lookup (node, "Unreachable", "b", &is_unreachable);
+      ck_assert_int_eq (is_unreachable, i == 2 && !_i);
+    }
+}
+END_TEST
+
 START_TEST (it_keeps_what_belongs_there)
 {
   g_autoptr(ClusterSnapshot) self = make (
@@ -167,6 +195,7 @@ main (void)
   int failed;
 
   tcase_add_test (all, it_is_read_as_it_was_written);
+  tcase_add_loop_test (all, an_old_snapshot_without_quorum_has_unreachable_nodes, 0, 2);
   tcase_add_test (all, it_keeps_what_belongs_there);
   tcase_add_test (all, what_is_no_snapshot_is_refused);
   tcase_add_test (all, a_part_is_no_snapshot);
