@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-replica_election_sources = files('replica-election.c', 'replica-lag.c', 'replica-marker.c', 'replica-record.c')
+replica_election_sources = files('replica-election.c', 'replica-lag.c', 'replica-marker.c', 'replica-migrate.c', 'replica-record.c')
 module_sources = replica_election_sources + files(
   'postgresql-access.c',
   'postgresql-admission.c',

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "replica-marker.h"
+#include "replica-migrate.h"
 
 /* A server that has crashed may have written for this long after the last marker. */
 #define CRASH_SLACK G_TIME_SPAN_MINUTE
@@ -76,7 +77,7 @@ judge (const ReplicaMarker *marker,
                                                                                     : REPLICA_COPY_INTACT;
 }
 
-/* The form is DATABASE GENERATION NAME=VALUE…. Version 0.2 reads and writes only the first two words. */
+/* The form is DATABASE GENERATION NAME=VALUE…. */
 void
 replica_marker_parse (ReplicaMarker *marker, const char *text)
 {
@@ -89,9 +90,8 @@ replica_marker_parse (ReplicaMarker *marker, const char *text)
       || !g_ascii_string_to_unsigned (words[1], 10, 0, G_MAXINT64, &marker->generation, NULL))
     return;
   g_strlcpy (marker->database, words[0], sizeof marker->database);
-  if (words[2] == NULL)
-    return;
-  fields = g_uri_parse_params (words[2], -1, " ", G_URI_PARAMS_NONE, NULL);
+  fields = g_uri_parse_params (words[2] != NULL ? words[2] : replica_migrate_get_marker_fields (), -1, " ",
+                               G_URI_PARAMS_NONE, NULL);
   marker->state = REPLICA_COPY_DIVERGED;
   for (guint i = 0; i < G_N_ELEMENTS (state_names); i++)
     if (g_str_equal (get_text (fields, "state"), state_names[i]))

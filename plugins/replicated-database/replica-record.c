@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "replica-migrate.h"
 #include "replica-record.h"
 
 /* An attribute has at most 1024 bytes. With long node names, the oldest branches are left out. */
@@ -119,14 +120,14 @@ parse_number (GHashTable *fields, const char *name, guint64 max, guint64 *number
   return text != NULL && g_ascii_string_to_unsigned (text, 10, 0, max, number, NULL);
 }
 
-/* The form is GENERATION:POSITION:TAIL/…. A record of version 0.2 describes only its last branch. */
+/* The form is GENERATION:POSITION:TAIL/…. */
 static gboolean
 parse_branches (ReplicaRecord *record, const char *text)
 {
   g_auto (GStrv) items = g_strsplit (text != NULL ? text : "", "/", -1);
 
-  if (text == NULL && record->base < record->generation)
-    record->branches[0] = (ReplicaBranch){ record->generation - 1, record->start, REPLICA_TAIL_UNKNOWN };
+  if (text == NULL)
+    replica_migrate_record (record);
   for (guint i = 0; i < REPLICA_BRANCHES_MAX && items[i] != NULL; i++)
     {
       g_auto (GStrv) words = g_strsplit (items[i], ":", -1);

@@ -26,6 +26,7 @@ module_sources = files(
   'vm-lifecycle.c',
   'vm-likeness.c',
   'vm-media.c',
+  'vm-migrate.c',
   'vm-migration.c',
   'vm-node.c',
   'vm-open-vswitch.c',

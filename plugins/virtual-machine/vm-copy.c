@@ -8,6 +8,7 @@
 #include "vm-copy.h"
 #include "vm-cpu.h"
 #include "vm-firmware.h"
+#include "vm-migrate.h"
 #include "vm-places.h"
 #include "vm-xml.h"
 
@@ -38,18 +39,6 @@ write_receipt (VmRecord *record, const char *digest, GError **error)
   return has_receipt (record, digest)
          || g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE,
                                       0600, error);
-}
-
-/* Release 0.3 wrote no receipts and saved no snapshots, but it wrote the stamp with every save. */
-static gboolean
-was_saved_by_0_3 (VmCopy *self)
-{
-  g_autofree char *path = vm_record_build_definition_path (self->record);
-  g_autofree char *stored = g_strdup_printf (VM_DEFINITION_PATH, self->local->name);
-  gint64 changed = vm_firmware_get_mtime (stored);
-
-  return changed > 0 && changed <= vm_record_get_old_stamp_time (self->record, path)
-         && vm_definition_has_snapshots_of (self->saved, self->local);
 }
 
 /* Without stamps, equal definitions may still have different firmware files. */
@@ -84,7 +73,7 @@ judge (VmCopy *self)
     return VM_COPY_CURRENT;
   if (has_receipt (record, ARRIVING))
     return VM_COPY_ARRIVING;
-  if (has_receipt (record, self->local->digest) || was_saved_by_0_3 (self))
+  if (has_receipt (record, self->local->digest) || vm_migrate_implies_receipt (record, self->saved, self->local))
     return VM_COPY_OUTDATED;
   if (!vm_definition_includes (self->saved, self->local))
     return VM_COPY_EDITED;

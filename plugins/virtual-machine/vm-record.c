@@ -10,20 +10,18 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-state.h"
-#include "vm-firmware.h"
 #include "vm-record.h"
 
-#define STAMP_SUFFIX ".cluster"
-/* The last line of a stamp since release 0.4. */
+/* The last line of a stamp. */
 #define STAMP_VERSION "2"
 #define LOCK_TIMEOUT_US (30 * G_TIME_SPAN_SECOND)
 #define LOCK_POLL_US (10 * G_TIME_SPAN_MILLISECOND)
 
 /* Returns: (nullable): the lines of the stamp of @path, if it belongs to the saved lineage */
-static char **
-read_lines (VmRecord *self, const char *path)
+char **
+vm_record_read_stamp_lines (VmRecord *self, const char *path)
 {
-  g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL), *text = NULL;
+  g_autofree char *stamp = g_strconcat (path, VM_STAMP_SUFFIX, NULL), *text = NULL;
   g_auto (GStrv) lines = NULL;
 
   if (!g_file_test (stamp, G_FILE_TEST_IS_REGULAR) || !g_file_get_contents (stamp, &text, NULL, NULL))
@@ -38,7 +36,7 @@ read_lines (VmRecord *self, const char *path)
 static guint64
 read_stamp (VmRecord *self, const char *path)
 {
-  g_auto (GStrv) lines = read_lines (self, path);
+  g_auto (GStrv) lines = vm_record_read_stamp_lines (self, path);
   guint64 generation;
 
   if (lines == NULL || !g_ascii_string_to_unsigned (lines[1], 10, 0, G_MAXINT64, &generation, NULL))
@@ -67,7 +65,7 @@ write_stamps (VmRecord *self, GError **error)
                           cluster_resource_get_node_name (self->guest->resource));
   for (guint i = 0; i < self->taken->len; i++)
     {
-      g_autofree char *stamp = g_strconcat (self->taken->pdata[i], STAMP_SUFFIX, NULL);
+      g_autofree char *stamp = g_strconcat (self->taken->pdata[i], VM_STAMP_SUFFIX, NULL);
 
       /* This also flushes the directory, in which swtpm replaces its file by renaming. */
       if (!g_file_set_contents_full (stamp, text, -1, G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE,
@@ -185,21 +183,11 @@ vm_record_is_current (VmRecord *self, const char *path)
   return self->generation > 0 && read_stamp (self, path) >= self->generation;
 }
 
-/* Returns: when release 0.3 wrote the stamp of @path, or 0 */
-gint64
-vm_record_get_old_stamp_time (VmRecord *self, const char *path)
-{
-  g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL);
-  g_auto (GStrv) lines = read_lines (self, path);
-
-  return lines != NULL && *lines[3] == '\0' ? vm_firmware_get_mtime (stamp) : 0;
-}
-
 void
 vm_record_remove_stamp (VmRecord *self, const char *path)
 {
-  g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL);
-  g_auto (GStrv) lines = read_lines (self, path);
+  g_autofree char *stamp = g_strconcat (path, VM_STAMP_SUFFIX, NULL);
+  g_auto (GStrv) lines = vm_record_read_stamp_lines (self, path);
 
   if (lines != NULL)
     g_unlink (stamp);

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+#define VM_STAMP_SUFFIX ".cluster"
 /* For each node's name: a message, whether it forbids a start, and the control verbs that settle it. */
 #define VM_TROUBLES_TYPE "a{s(sbas)}"
 
@@ -37,7 +38,7 @@ gboolean vm_record_is_here (VmRecord *self, const char *key);
 
 char *vm_record_build_definition_path (VmRecord *self);
 gboolean vm_record_is_current (VmRecord *self, const char *path);
-gint64 vm_record_get_old_stamp_time (VmRecord *self, const char *path);
+char **vm_record_read_stamp_lines (VmRecord *self, const char *path);
 void vm_record_remove_stamp (VmRecord *self, const char *path);
 
 gboolean vm_record_set (VmRecord *self, const char *key, GVariant *value);

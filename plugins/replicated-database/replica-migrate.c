@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "replica-migrate.h"
+
+/* Such a record describes only its last branch. */
+void
+replica_migrate_record (ReplicaRecord *record)
+{
+  if (record->base < record->generation)
+    record->branches[0] = (ReplicaBranch){ record->generation - 1, record->start, REPLICA_TAIL_UNKNOWN };
+}
+
+const char *
+replica_migrate_get_marker_fields (void)
+{
+  return "state=intact";
+}
+
+char *
+replica_migrate_build_rewind_flag (const char *directory)
+{
+  return g_strconcat (directory, ".rewinding", NULL);
+}
