@@ -136,7 +136,7 @@ cluster_answers_copy_with (GHashTable *answers,
   return copy;
 }
 
-/* `a`: there is an answer; `!a`: there is none; `a=word|other`: it matches one of these patterns */
+/* `a`: there is an answer; `!a`: there is none; `a=word|other`: it matches one of these patterns. `a:form` tests that form of it */
 static gboolean
 holds (GHashTable            *answers,
        const ClusterTemplate *template,
@@ -145,8 +145,10 @@ holds (GHashTable            *answers,
 {
   gboolean is_negated = *condition == '!';
   const char *begin = condition + is_negated, *equals = strchr (begin, '=');
-  g_autofree char *id = equals != NULL ? g_strndup (begin, equals - begin) : g_strdup (begin);
-  g_autofree char *answer = get (answers, template, id, depth);
+  g_autofree char *subject = g_strndup (begin, strcspn (begin, "="));
+  g_autofree char *id = g_strndup (subject, strcspn (subject, ":"));
+  g_autofree char *given = get (answers, template, id, depth);
+  g_autofree char *answer = cluster_answer_form_apply (strchr (subject, ':') != NULL ? strchr (subject, ':') + 1 : "", given);
   g_auto(GStrv) words = g_strsplit (equals != NULL ? equals + 1 : "", "|", -1);
   gboolean is_so = equals != NULL ? g_str_equal (answer, equals + 1) : *answer != '\0';
 

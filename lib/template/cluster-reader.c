@@ -5,6 +5,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "cluster-answer-form.h"
 #include "cluster-answers.h"
 #include "cluster-error.h"
 #include "cluster-key-file.h"
@@ -90,9 +91,12 @@ cluster_reader_check_conditions (ClusterReader *reader, const char *section, cha
 {
   for (guint i = 0; conditions[i] != NULL; i++)
     {
-      g_autofree char *id =
-        g_strndup (conditions[i] + (*conditions[i] == '!'), strcspn (conditions[i] + (*conditions[i] == '!'), "="));
+      const char *begin = conditions[i] + (*conditions[i] == '!');
+      g_autofree char *id = g_strndup (begin, strcspn (begin, "="));
+      char *colon = strchr (id, ':');
 
+      if (colon != NULL && cluster_answer_form_is_known (colon + 1))
+        *colon = '\0';
       if (cluster_template_find_question (reader->template, id) == NULL)
         return cluster_reader_fail (reader, section, "When", _ ("question “%s” is not defined earlier in the template"),
                                     id);

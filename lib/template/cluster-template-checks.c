@@ -23,9 +23,9 @@ is_check (const char *property)
   return g_str_has_prefix (property, "HealthCheck") || g_strv_contains (others, property);
 }
 
-/* Returns: (transfer full): a{sv}: the checks among @properties */
+/* Returns: (transfer full): a{sv}: the checks among @properties, except a @command that the resource already runs */
 static GVariant *
-select_checks (GVariant *properties)
+select_checks (GVariant *properties, const char *command)
 {
   g_auto (GVariantDict) selected = G_VARIANT_DICT_INIT (NULL);
   GVariantIter iter;
@@ -36,6 +36,8 @@ select_checks (GVariant *properties)
   while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
     if (is_check (name))
       g_variant_dict_insert_value (&selected, name, value);
+  if (g_variant_lookup (properties, "HealthCheck", "&s", &name) && g_strcmp0 (name, command) == 0)
+    g_variant_dict_remove (&selected, "HealthCheck");
   return g_variant_ref_sink (g_variant_dict_end (&selected));
 }
 
@@ -120,6 +122,7 @@ infer_answers (const ClusterTemplate *template,
 {
   GPtrArray *settings = from->private_properties;
   Fit fit = FIT_EXACT;
+  const char *command;
 
   if (settings->len == 0 || !match_setting (settings->pdata[0], properties, answers))
     return FIT_NONE;
@@ -132,6 +135,8 @@ infer_answers (const ClusterTemplate *template,
     }
   for (guint i = 1; i < settings->len; i++)
     match_setting (settings->pdata[i], properties, answers);
+  if (g_variant_lookup (properties, "CheckCommand", "&s", &command))
+    g_hash_table_insert (answers, g_strdup ("check"), g_strdup (command));
   for (guint i = 0; from->when[i] != NULL; i++)
     {
       const char *equals = strchr (from->when[i], '=');
@@ -155,7 +160,7 @@ make_checks (const ClusterTemplate *template, const ClusterTemplateResource *fro
       const ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
 
       if (resource->from == from)
-        return select_checks (resource->properties);
+        return select_checks (resource->properties, g_hash_table_lookup (answers, "check"));
     }
   return NULL;
 }

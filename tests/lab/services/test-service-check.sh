@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests CheckCommand of generic-service with an nginx that is active but does not answer on the virtual IP address.
+# Tests a command as the health check of generic-service, with an nginx that is active but does not answer on the virtual IP address.
 #
 #   test-service-check.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -58,7 +58,6 @@ echo "$report"
 reports 'n1: controlled by the cluster'
 
 step "a failed check restarts the unit"
-on n1 cluster resource set web-server IsAlivePollInterval=1s
 on n1 cluster resource maintenance web-server off
 within 30 is_restarted
 on n1 rm /etc/broken
@@ -76,6 +75,6 @@ within 30 group_is n1 web online n1
 [ "$(on n1 cluster events --kind=resource-failed --severity=error)" = "$failures" ] || wrong "the stop counted as a failure"
 
 step "without a check, the plan says so"
-on n1 cluster resource set web-server CheckCommand= HealthCheck=
+on n1 cluster resource set web-server HealthCheck=
 drill n1 0 web --plan
 reports 'no HealthCheck.: web-server$'
