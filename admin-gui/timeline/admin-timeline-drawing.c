@@ -43,20 +43,6 @@ admin_timeline_drawing_get_x (const AdminTimelineDrawing *self,
   return turn (self, self->title_width + admin_timescale_get_place (self->scale, time_us) * get_length (self));
 }
 
-/**
- * admin_timeline_drawing_get_time:
- * @self: a drawing
- * @x: a place in the widget
- *
- * Returns: the time there
- */
-gint64
-admin_timeline_drawing_get_time (const AdminTimelineDrawing *self,
-                                 double                      x)
-{
-  return admin_timescale_get_time (self->scale, (turn (self, x) - self->title_width) / get_length (self));
-}
-
 static void
 set_color (const AdminTimelineDrawing *self,
            const char                 *name,

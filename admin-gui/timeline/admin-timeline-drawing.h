@@ -39,8 +39,6 @@ typedef struct
 
 double admin_timeline_drawing_get_x    (const AdminTimelineDrawing *self,
                                         gint64                      time_us);
-gint64 admin_timeline_drawing_get_time (const AdminTimelineDrawing *self,
-                                        double                      x);
 void   admin_timeline_drawing_axis     (const AdminTimelineDrawing *self,
                                         double                      y,
                                         double                      height);

@@ -5,7 +5,7 @@
 
 #include "cli-inspection.h"
 
-/* Uses the inspection of units for groups from templates. Older clusters have none, so a failure is no error. */
+/* Uses the inspection of units for groups from templates. Not every type has one, so a failure is no error. */
 
 static GVariant *
 ask (CliContext *context, const CliObject *type, GVariant *properties)

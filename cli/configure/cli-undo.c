@@ -123,7 +123,7 @@ cli_undo_confirm (CliCommand *command, CliCall *call, GError **error)
   g_variant_lookup (plan, "summary", "&s", &summary);
   if ((g_str_equal (need, "none") && (command->words[0] != NULL || !cli_context_may_ask (context))) || *summary == '\0')
     return TRUE;
-  /* Scripts for 0.3 pass --yes at most. The service itself insists on the name to turn fencing off. */
+  /* A script need only pass --yes. The service itself insists on the name to turn fencing off. */
   needs_name = g_str_equal (need, "name") && !context->options->yes;
   is_confirmed |= g_str_equal (need, "ask") && !cli_context_may_ask (context);
   if (!cli_context_is_json (context) && is_confirmed)

@@ -12,7 +12,6 @@
 #include "cli-time.h"
 
 #define FOLLOW_INTERVAL_MS 500
-#define LINES_DEFAULT 1000
 
 typedef struct
 {
@@ -101,13 +100,10 @@ print_failures (Log *self, GVariant *failures, GVariant *filter, const char *ski
     }
 }
 
-/* Below protocol level 5 the reply does not say, so one that reaches its limit counts as cut. */
 static gboolean
-is_truncated (Log *self, GVariant *lines)
+is_truncated (Log *self)
 {
-  const char *limit = self->context->options->limit;
-  gboolean is_cut =
-    g_variant_n_children (lines) >= (limit != NULL ? g_ascii_strtoull (limit, NULL, 10) : LINES_DEFAULT);
+  gboolean is_cut = FALSE;
 
   g_variant_lookup (self->position, "truncated", "b", &is_cut);
   return is_cut;
@@ -123,14 +119,14 @@ show (Log *self, GVariant *lines, GVariant *failures)
   if (!cli_context_is_json (context))
     {
       print_lines (self, lines);
-      if (is_truncated (self, lines))
+      if (is_truncated (self))
         cli_resource_log_remark_cut (context, lines);
       return;
     }
   document = cli_json_document ("log");
   json_object_set_string_member (document, "node", get_node_name (self, self->position));
   cli_json_add (document, context->model, "lines", lines);
-  json_object_set_boolean_member (document, "truncated", is_truncated (self, lines));
+  json_object_set_boolean_member (document, "truncated", is_truncated (self));
   if (failures != NULL)
     cli_json_add (document, context->model, "failures", failures);
   if (context->options->follow)

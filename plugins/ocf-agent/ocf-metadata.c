@@ -99,7 +99,6 @@ begin_parameter (Reader      *reader,
   reader->parameter = g_new0 (OcfParameter, 1);
   reader->parameter->name = g_strdup (name);
   reader->parameter->is_required = is_true (get_attribute (names, values, "required"));
-  reader->parameter->is_unique = is_true (get_attribute (names, values, "unique")) || get_attribute (names, values, "unique-group") != NULL;
   g_ptr_array_add (reader->metadata->parameters, reader->parameter);
 }
 

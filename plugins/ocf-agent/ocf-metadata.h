@@ -21,7 +21,6 @@ typedef struct
   char *shortdesc;
   char *longdesc;
   gboolean is_required;
-  gboolean is_unique;
   gboolean is_deprecated;
 } OcfParameter;
 

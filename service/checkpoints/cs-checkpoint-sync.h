@@ -8,7 +8,7 @@
 
 G_BEGIN_DECLS
 
-/* From protocol level 5 on: has this node's monitors keep the checkpoints of its possible resources up to date. */
+/* Has this node's monitors keep the checkpoints of its possible resources up to date. */
 typedef struct _CsCheckpointSync CsCheckpointSync;
 
 /* Returns the floating configuration of a resource, as in an order. */

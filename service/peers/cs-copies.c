@@ -13,7 +13,6 @@
 #define SAVE_US (2 * G_USEC_PER_SEC)
 #define LONG_AGO_US (G_MININT64 / 2)
 #define RECORD_TYPE "a(usxx)" /* node, boot id, when it was heard, offset of its clock */
-#define OLD_RECORD_TYPE "a(usx)" /* of release 0.3 */
 
 typedef struct
 {
@@ -119,22 +118,17 @@ load (CsCopies *self)
   if (self->path == NULL || !g_file_get_contents (self->path, &text, NULL, NULL))
     return;
   record = g_variant_parse (G_VARIANT_TYPE (RECORD_TYPE), text, NULL, NULL, NULL);
-  if (record == NULL)
-    record = g_variant_parse (G_VARIANT_TYPE (OLD_RECORD_TYPE), text, NULL, NULL, NULL);
   for (gsize i = 0; record != NULL && i < g_variant_n_children (record); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (record, i);
+      gint64 heard_us, offset_us;
       const char *boot_id;
       guint32 node;
       Known *known;
 
-      g_variant_get_child (entry, 0, "u", &node);
-      g_variant_get_child (entry, 1, "&s", &boot_id);
-      known = add (self, node, boot_id, 0);
+      g_variant_get_child (record, i, "(u&sxx)", &node, &boot_id, &heard_us, &offset_us);
+      known = add (self, node, boot_id, heard_us);
       known->was_apart = TRUE;
-      g_variant_get_child (entry, 2, "x", &known->heard_us);
-      if (g_variant_n_children (entry) > 3)
-        g_variant_get_child (entry, 3, "x", &known->offset_us);
+      known->offset_us = offset_us;
     }
 }
 

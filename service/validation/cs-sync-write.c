@@ -214,7 +214,7 @@ check_tested (CsNodeRound *round)
     cs_node_round_then (round, write_next);
 }
 
-/* A monitor of release 0.4 offers no undo, and would fail a standby's test for the lack of the group's address. */
+/* A standby is tested only if its previous files can be restored. */
 static void
 check_written (CsNodeRound *round)
 {

@@ -303,7 +303,7 @@ start_stray (Simulation *self)
   TeamNode *node = some_node (self);
   g_autofree char *name = g_strdup_printf ("g%u-%u", draw (self, N_GROUPS), draw (self, N_RESOURCES)), *object = g_strconcat ("resource:", name, NULL);
 
-  if (!node->is_on || node->cannot_probe || team_resource (self->team, node->number, name) == NULL)
+  if (!node->is_on || team_resource (self->team, node->number, name) == NULL)
     return;
   team_stray (self->team, node->number, name, draw (self, 4) == 0 ? CS_PROBE_PARTIAL : CS_PROBE_RUNNING);
   if (draw (self, 2) == 0)
@@ -418,7 +418,6 @@ begin (Simulation *self)
   team->late_ms = self->story->mutation == TEAM_LATE_WATCHDOGS ? 60000 : 0;
   team->has_probes = self->story->seed >= 1000 && self->story->seed % 3 != 0; /* the seeds that once showed a fault keep their stories */
   team->has_reviews = team->has_probes && self->story->seed % 2 == 0;
-  team->nodes[1].cannot_probe = self->story->seed % 7 == 0;
   team_start_all (team);
   if (has_two (self->story))
     protect (self);

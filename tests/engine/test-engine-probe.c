@@ -255,17 +255,6 @@ START_TEST (a_silent_node_delays_the_first_start_and_is_heard_later)
 }
 END_TEST
 
-START_TEST (a_node_that_cannot_probe_is_not_waited_for)
-{
-  begin ();
-  team->nodes[2].cannot_probe = TRUE;
-  team_run (team, 1000);
-  ask ("group:web", "Online", 1000);
-  assert_runs_once ("n1");
-  ck_assert_uint_eq (team->nodes[2].orders[CS_ORDER_PROBE], 0);
-}
-END_TEST
-
 START_TEST (a_resource_that_never_ran_is_stopped_only_on_request)
 {
   begin ();
@@ -469,7 +458,6 @@ main (void)
     a_node_that_keeps_joining_does_not_block_a_failover,
     many_resources_are_probed_once_on_each_node,
     a_silent_node_delays_the_first_start_and_is_heard_later,
-    a_node_that_cannot_probe_is_not_waited_for,
     a_resource_that_never_ran_is_stopped_only_on_request,
     a_copy_of_an_offline_resource_is_stopped,
     maintenance_protects_a_copy,

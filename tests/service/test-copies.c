@@ -103,15 +103,6 @@ START_TEST (one_sign_of_a_pause_is_not_enough)
 }
 END_TEST
 
-START_TEST (the_record_of_release_0_3_is_read)
-{
-  cs_copies_free (copies);
-  ck_assert (g_file_set_contents (path, "[(3, 'first', 500000000)]", -1, NULL));
-  copies = cs_copies_new (path);
-  ck_assert (!meet (3, 8, "copy", 30 * S, 505 * S));
-}
-END_TEST
-
 START_TEST (a_known_copy_does_not_replace_a_fenced_node)
 {
   ck_assert (!meet (3, 8, "copy", 70 * S, 540 * S));
@@ -236,7 +227,6 @@ main (void)
   tcase_add_test (tcase, a_copy_is_not);
   tcase_add_loop_test (tcase, a_node_that_rebooted_during_a_pause_is_no_copy, 0, 2);
   tcase_add_loop_test (tcase, one_sign_of_a_pause_is_not_enough, 0, 2);
-  tcase_add_test (tcase, the_record_of_release_0_3_is_read);
   tcase_add_test (tcase, a_fenced_node_rejoins_although_this_clock_stood_still);
   tcase_add_test (tcase, a_known_copy_does_not_replace_a_fenced_node);
   tcase_add_test (tcase, the_node_may_return_once_the_copy_is_off);

@@ -12,7 +12,7 @@
 
 /*
  * Reads and writes attributes in the cluster. The attributes of this node that last until a reboot are also kept in
- * files. These serve ocf-health.c, and are all that agents have until the cluster is at protocol level 3.
+ * files. These serve ocf-health.c, and are all that agents have on a machine without the cluster service.
  */
 
 #define COMMIT_TIMEOUT_MS 8000
@@ -27,13 +27,6 @@ static char *
 read_local (const CompatRequest *self)
 {
   return compat_attribute_get (g_getenv ("CLUSTER_RUN_DIR"), compat_get_node (), self->name);
-}
-
-static gboolean
-has_no_attributes (const GError *error)
-{
-  return !compat_service_exists () || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE)
-         || g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD);
 }
 
 static void
@@ -101,7 +94,7 @@ query (const CompatRequest *self)
                                g_variant_new ("(@a{sv})", g_variant_dict_end (&options)), &error);
   if (reply != NULL)
     return print_items (self, reply);
-  if (!has_no_attributes (error) || g_strcmp0 (self->node, compat_get_node ()) != 0)
+  if (compat_service_exists () || g_strcmp0 (self->node, compat_get_node ()) != 0)
     return compat_fail (error);
   value = is_local (self) ? read_local (self) : NULL;
   if (value == NULL)
@@ -138,7 +131,7 @@ change (const CompatRequest *self)
     reply = compat_service_call_once (COMPAT_CLUSTER_PATH, COMPAT_CLUSTER, "SetAttribute", parameters, &error);
   else
     reply = compat_service_call (COMPAT_CLUSTER_PATH, COMPAT_CLUSTER, "SetAttribute", parameters, &error);
-  if (reply == NULL && !(is_local (self) && has_no_attributes (error))
+  if (reply == NULL && (!is_local (self) || compat_service_exists ())
       && !(is_repeated && before != NULL && compat_service_is_away (error)))
     return compat_fail (error);
   g_clear_error (&error);

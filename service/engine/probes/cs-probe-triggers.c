@@ -365,16 +365,11 @@ probe_all_here (CsEngine *self, CsProbeAwait awaits)
   self->probes->is_start_due = self->probes->is_rejoin_due = self->probes->was_isolated = FALSE;
 }
 
-/* "Down" is no proof: a node that owns no group is down as soon as its service is gone. A node that has returned with
- * version 0.1 will never answer. */
+/* "Down" is no proof: a node that owns no group is down as soon as its service is gone. */
 static gboolean
 are_copies_void (CsEngine *self, CsNode *node)
 {
-  CsMember *member = cs_membership_find (self->presence->membership, node->id);
-
-  if (member != NULL)
-    return member->is_synced && !member->can_probe;
-  return cs_doubt_is_node_off (self, node);
+  return cs_membership_find (self->presence->membership, node->id) == NULL && cs_doubt_is_node_off (self, node);
 }
 
 static void

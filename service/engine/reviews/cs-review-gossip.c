@@ -18,7 +18,7 @@
  *   "review-finished"  (st): the node that asked for a round, and its number
  *
  * The ordinary status, which is repeated anyway, has the number too. So a lost message is noticed without any message
- * of its own. Older nodes ignore all of these.
+ * of its own.
  */
 
 #define ANSWERS_TYPE "a{s" CLUSTER_REVIEW_TYPE "}"
