@@ -75,6 +75,6 @@ within 30 group_is n1 web online n1
 [ "$(on n1 cluster events --kind=resource-failed --severity=error)" = "$failures" ] || wrong "the stop counted as a failure"
 
 step "without a check, the plan says so"
-on n1 cluster resource set web-server HealthCheck=
+on n1 cluster resource set web-server HealthCheck=none
 drill n1 0 web --plan
 reports 'no HealthCheck.: web-server$'
