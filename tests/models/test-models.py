@@ -28,6 +28,8 @@ FAULTS = {
 DEPOSED = ["NOSEAL", "UNSEALED", "NODETACH", "REATTACH", "BLINDRULE", "BLINDSEAL", "IGNORED", "RELEASE", "TIGHTEN", "FEWER"]
 VOLUME = ["RESOURCEONLY", "GIVEUP", "NOSILENCE", "HANDSHAKE", "LONER", "INDOUBT", "ALONE", "UNPROVEN", "BLIND", "NOBUMP", "HEARSAY",
           "IOERROR"]
+FREEZE = ["QUICK", "NOMARGIN", "OLDCOUNT", "BYSERVICE", "RECEIPT", "UNAPPLIED", "NOTOKEN", "NOPROMISE", "OLDMONITOR", "HOPEFUL",
+          "EAGER"]
 # This one takes five leaders one after the other.
 DEEP = ("commit", ["-DMAXE=5", "-DMAXI=2", "-DNV=2", "-DFIG8", "-DBUG_OLDCOMMIT"])
 
@@ -72,6 +74,9 @@ def main():
     runs += [("suspension", ["-DVOTING", f"-D{case}"], True) for case in ("STAYSOFF", "NODATA")]
     runs.append(("volume", [], False))
     runs += [("volume", [f"-D{fault}"], True) for fault in VOLUME]
+    runs += [("freeze", options, False) for options in ([], ["-DBYSTANDER"], ["-DPAUSE"], ["-DMUTANT=SHORT"])]
+    runs += [("freeze", [f"-DMUTANT={fault}"], True) for fault in FREEZE]
+    runs += [("freeze", ["-DBYSTANDER", "-DMUTANT=SHORT"], True), ("freeze", ["-DPAUSE", "-DMUTANT=NONOTICE"], True)]
     runs.append((*DEEP, True))
     failed = 0
     for model, options, wanted in runs:
