@@ -13,7 +13,7 @@ static const char *const internal_properties[] = {
   "MovingTo",        "Owner",     "Phase",       "Revised",   "Sbd",        "SelfFencing",
   "StoppedBy",       "Probed",    "Resumed",     "Waived",    "AwaitsRoom", "DetectedCapacity",
   "ReportedDemands", "ColdDrain", "ColdMove",    "Migration", "LastFenced", "LeasePromise",
-  "ChosenCheck",     NULL
+  "ChosenCheck",     "FreezePromise", NULL
 };
 
 /**

@@ -367,6 +367,40 @@ cluster_process_cgroup_list (const char *resource_id)
   return pids;
 }
 
+static void
+walk_slice (const char        *directory,
+            const char *const *names,
+            GArray            *pids)
+{
+  g_autoptr(GDir) folder = g_dir_open (directory, 0, NULL);
+  const char *name;
+
+  while (folder != NULL && (name = g_dir_read_name (folder)) != NULL)
+    {
+      g_autofree char *path = g_build_filename (directory, name, NULL);
+
+      /* systemd puts an underscore before a name that could be a controller's file. */
+      if (g_strv_contains (names, name + (*name == '_' ? 1 : 0)))
+        walk (path, 0, pids, FALSE);
+      else if (g_str_has_suffix (name, ".slice"))
+        walk_slice (path, names, pids);
+    }
+}
+
+/* Returns: (transfer full): the processes of the systemd units with these @names, without asking systemd */
+GArray *
+cluster_process_cgroup_list_units (const char *const *names)
+{
+  GArray *pids = g_array_new (FALSE, FALSE, sizeof (pid_t));
+  g_autofree char *init = get_own ()->kind == CLUSTER_PROCESS_CGROUP_V1 ? find_directory (1, ":name=systemd:", "cgroup", "name=systemd")
+                                                                        : find_directory (1, "::", "cgroup2", NULL);
+  g_autofree char *root = init != NULL ? g_path_get_dirname (init) : NULL;
+
+  if (root != NULL)
+    walk_slice (root, names, pids);
+  return pids;
+}
+
 static gboolean
 kill_all (const char *directory)
 {

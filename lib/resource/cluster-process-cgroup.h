@@ -27,6 +27,7 @@ int                      cluster_process_cgroup_open     (const char  *resource_
                                                           GError     **error);
 gboolean                 cluster_process_cgroup_exists   (const char  *resource_id);
 GArray                  *cluster_process_cgroup_list     (const char  *resource_id);
+GArray                  *cluster_process_cgroup_list_units (const char *const *names);
 gboolean                 cluster_process_cgroup_kill     (const char  *resource_id);
 gboolean                 cluster_process_cgroup_remove_empty (const char *resource_id);
 void                     cluster_process_cgroup_remove   (const char  *resource_id);

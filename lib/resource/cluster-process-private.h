@@ -14,7 +14,10 @@ void     cluster_process_tree_sweep    (const char      *run_directory,
 gboolean cluster_process_tree_delegate (uid_t            uid,
                                         gid_t            gid,
                                         GError         **error);
-void     cluster_process_tree_set_frozen (ClusterResource *resource, gboolean is_frozen);
+void     cluster_process_tree_signal   (ClusterResource *resource, int signal_number);
+void     cluster_process_set_units     (ClusterResource *resource, const char *const *names);
+void     cluster_process_signal_servers (ClusterResource *resource, int signal_number);
+void     cluster_process_signal_containers (const char *const *paths, int signal_number);
 guint    cluster_process_reap_orphans  (void);
 void     cluster_process_forget        (ClusterResource *resource);
 

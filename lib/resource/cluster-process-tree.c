@@ -292,25 +292,15 @@ cluster_process_tree_is_empty (ClusterResource *resource)
   return !was_used (&tree) || is_empty (&tree);
 }
 
-/**
- * cluster_process_tree_set_frozen: (skip)
- * @resource: a resource
- * @is_frozen: whether its processes are stopped or continue
- *
- * Uses signals, which also work without the unified cgroup hierarchy. A stopped process can still be killed.
- */
+/* Sends a signal to all processes of @resource, and does not wait. */
 void
-cluster_process_tree_set_frozen (ClusterResource *resource, gboolean is_frozen)
+cluster_process_tree_signal (ClusterResource *resource, int signal_number)
 {
   const Tree tree = get_tree (resource);
+  g_autoptr(GArray) members = was_used (&tree) ? list_members (&tree) : NULL;
 
-  /* The second round finds the children that were forked during the first. */
-  for (guint round = 0; round < 2 && was_used (&tree); round++)
-    {
-      g_autoptr(GArray) members = list_members (&tree);
-
-      signal_members (members, is_frozen ? SIGSTOP : SIGCONT);
-    }
+  if (members != NULL)
+    signal_members (members, signal_number);
 }
 
 /**

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-guard.h"
+#include "cluster-process-private.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 #include "service-bus.h"
@@ -137,6 +138,7 @@ service_close (ClusterResource *resource)
 
   set_watch (resource, NULL, NULL);
   set_claim (resource, NULL);
+  cluster_process_set_units (resource, NULL);
   service_follow_free (service->follow);
   service_schedule_free (service->schedule);
   g_mutex_clear (&service->lock);

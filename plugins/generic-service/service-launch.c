@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-process-private.h"
 #include "cluster-resource-health.h"
 #include "service-bus.h"
 #include "service-claim.h"
@@ -57,6 +58,18 @@ choose_method (ClusterResource *resource, GPtrArray *family, const ServiceLimit 
   if (stray == NULL)
     return "RestartUnit";
   return service_stop_cleanly (resource, root->name, limit, error) ? "StartUnit" : NULL;
+}
+
+/* The monitor freezes these units if another node may take over. */
+static void
+set_servers (ClusterResource *resource, GPtrArray *family)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new_null_terminated (family->len, NULL, TRUE);
+
+  for (guint i = 0; i < family->len; i++)
+    if (i == 0 || !service_claim_covers (resource, family->pdata[i]))
+      g_ptr_array_add (names, ((ServiceMember *) family->pdata[i])->name);
+  cluster_process_set_units (resource, (const char *const *) names->pdata);
 }
 
 /* Neither step is essential: if the unit depends on it, its start fails and says why. */
@@ -121,6 +134,7 @@ start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, g
     return FALSE;
   if (!service_member_is_running (root) && !service_compose_stop_strays (root, limit, FALSE, error))
     return FALSE;
+  set_servers (resource, family);
   prepare (resource, family, limit);
   start_triggers (resource, "TriggerUnits", root, limit);
   start_triggers (resource, "BootUnits", root, limit);
@@ -287,6 +301,7 @@ service_launch (ClusterResource *resource, const char *unit, gboolean *is_starte
     starts_others |= ((ServiceMember *) family->pdata[i])->is_started;
   if (!starts_others && !check_has_instance (family->pdata[0], error))
     return NULL;
+  set_servers (resource, family);
   service_order_before_cluster (family);
   start_reloaders (family->pdata[0]);
   return g_steal_pointer (&vital);

@@ -76,7 +76,7 @@ cs_exposure_is_exported (const char *key,
                                        "PauseUntil", "Revised", "Stopped", "Asked", "BootId", "ChosenOwner", "ColdHeld", "Drain", "DrainedFrom", "Ended", "Failback", "Failovers", "Given", "Incarnation",
                                        "LastFenced", "LastNodeId", "LastOwner", "LastTest", "LostAt", "Membership", "MoveReason", "MovingTo", "Phase", "Sbd", "SelfFencing", "StoppedBy",
                                        "Probed", "Strays", "Newcomer", "Resumed", "Waived", "AwaitsRoom", "DetectedCapacity", "ReportedDemands", "ColdDrain", "ColdMove", "Migration", "LeasePromise",
-                                       "ChosenCheck", NULL };
+                                       "ChosenCheck", "FreezePromise", NULL };
   static const char *const folders[] = { "/attributes/", "/checks-passed/", "/deliveries/", "/durations/", "/last-ran/", "/local-data/", "/names/", "/problems/", "/structure", "/fencings/", "/witness/" };
   const char *name = strrchr (key, '/');
 

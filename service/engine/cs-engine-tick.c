@@ -7,6 +7,7 @@
 #include "cs-engine.h"
 #include "cs-jobs.h"
 #include "cs-lease-expiry.h"
+#include "cs-lease-promise.h"
 #include "cs-lease.h"
 #include "cs-ownership.h"
 #include "cs-recovery-state.h"
@@ -73,7 +74,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       return;
     case CS_TIMER_MIGRATION:
     case CS_TIMER_TRY_AGAIN:
-      self->due->lease_promise = TRUE;
+      cs_lease_promise_review (self);
       cs_due_mark_all (self);
       cs_engine_mark_all (self);
       return;

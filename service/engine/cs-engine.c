@@ -22,6 +22,8 @@
 #include "cs-failback.h"
 #include "cs-fencing-decide.h"
 #include "cs-fencing.h"
+#include "cs-freeze-state.h"
+#include "cs-freeze.h"
 #include "cs-gathering.h"
 #include "cs-gossip.h"
 #include "cs-group-links.h"
@@ -90,6 +92,7 @@ cs_engine_new (CsModel *model)
   self->runs = cs_runs_new ();
   self->presence = cs_presence_new ();
   self->lease = g_new0 (CsLease, 1);
+  self->lease->freeze = cs_freeze_new ();
   self->due = g_new0 (CsDue, 1);
   self->commits = cs_commits_new ();
   self->record = cs_record_new ();
@@ -136,6 +139,7 @@ cs_engine_free (CsEngine *self)
   g_free (self->survivor);
   cs_runs_free (self->runs);
   cs_presence_free (self->presence);
+  cs_freeze_free (self->lease->freeze);
   g_free (self->lease);
   g_free (self->due);
   cs_record_free (self->record);
@@ -281,7 +285,10 @@ cs_engine_report (CsEngine      *self,
       || cs_review_schedule_take_report (self, report))
     return;
   if (report->kind == CS_REPORT_ATTACHED)
-    cs_stand_in_note_attached (self, report);
+    {
+      cs_stand_in_note_attached (self, report);
+      cs_freeze_note_attached (self, report);
+    }
   cs_roles_report (self, report);
   if (report->kind == CS_REPORT_PROBED)
     cs_probes_report (self, report);
@@ -304,7 +311,8 @@ cs_engine_look (CsEngine      *self,
 {
   self->now = *now;
   cs_probes_note_types (self);
-  self->reach->is_stale = self->due->lease_promise = TRUE;
+  self->reach->is_stale = TRUE;
+  cs_lease_promise_review (self);
   cs_review_schedule_all (self);
   self->due->coordinator |= cs_model_get_clones (self->model)->len > 0 || cs_group_links_is_any_enforcing (self->model);
   cs_engine_mark_all (self);
@@ -361,6 +369,7 @@ cs_engine_take_actions (CsEngine      *self,
 
   self->now = *now;
   report_known_leftovers (self);
+  cs_freeze_look (self);
   cs_listening_look (self);
   cs_attribute_watch_look (self);
   cs_room_keeper_note_changes (self);
@@ -384,6 +393,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_witness_suspension_look (self);
   cs_self_fencing_look (self);
   cs_lease_promise_look (self);
+  cs_freeze_look_at_promise (self);
   cs_jobs_look (self);
   cs_sequence_driver_look (self);
   cs_last_ran_retry (self);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-freeze.h"
 #include "cs-loop.h"
 
 static void
@@ -78,8 +79,8 @@ cs_loop_apply (const CsLoop *self, CsApplied *applied, const CsClock *now)
  * @self: a loop
  * @now: the time
  *
- * Carries out what follows from all events since the last turn. The watchdog gets its new deadline first. If it
- * refuses, the actions are dropped, because the other nodes rely on that deadline.
+ * Carries out what follows from all events since the last turn. The watchdog and the monitors get their new
+ * deadlines first. If that fails, the actions are dropped, because the other nodes rely on those deadlines.
  *
  * Returns: the number of actions that were carried out
  */
@@ -87,12 +88,16 @@ guint
 cs_loop_turn (const CsLoop *self, const CsClock *now)
 {
   g_autoptr (GPtrArray) actions = NULL;
+  g_autoptr (GVariant) deadlines = NULL;
   gint64 deadline_us;
 
   read_watchdog (self, now);
   actions = cs_engine_take_actions (self->engine, now);
   deadline_us = cs_engine_get_deadline (self->engine);
   if (deadline_us != 0 && !self->host->feed_watchdog (deadline_us, self->user_data))
+    return 0;
+  deadlines = cs_freeze_take_deadlines (self->engine);
+  if (deadlines != NULL && !self->host->set_deadlines (deadlines, self->user_data))
     return 0;
   for (guint i = 0; i < actions->len; i++)
     {

@@ -18,6 +18,7 @@ typedef void (*CsLoopAction) (CsAction *action, gpointer user_data);
  * CsLoopHost:
  * @get_watchdog: returns the kind of the machine's watchdog and its timeout; %NULL: the node uses none
  * @feed_watchdog: allows the watchdog to be fed until @deadline_us; %FALSE: it cannot protect the node any more
+ * @set_deadlines: gives %CS_FREEZE_DEADLINES_TYPE to the monitors; %FALSE: they do not have them
  * @observe: (nullable): a simulated machine may have no network to observe
  *
  * The machine that a loop runs on, real or simulated. The other members each carry out one #CsActionKind.
@@ -26,6 +27,7 @@ typedef struct
 {
   const char *(*get_watchdog) (guint *timeout_ms, gpointer user_data);
   gboolean (*feed_watchdog) (gint64 deadline_us, gpointer user_data);
+  gboolean (*set_deadlines) (GVariant *deadlines, gpointer user_data);
   CsLoopAction commit;
   CsLoopAction order;
   CsLoopAction gossip;

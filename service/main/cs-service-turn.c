@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "cs-database-cluster.h"
+#include "cs-freeze-record.h"
 #include "cs-problem-watch.h"
 #include "cs-service-private.h"
 
@@ -170,9 +171,23 @@ exit_cb (CsAction *action,
     cs_service_finish (self, CS_EXIT_SHUT_DOWN);
 }
 
+static gboolean
+set_deadlines_cb (GVariant *deadlines, gpointer user_data)
+{
+  CsService *self = user_data;
+  g_autoptr(GError) error = NULL;
+
+  if (cs_freeze_record_save (self->options.run_dir, deadlines, &error))
+    return TRUE;
+  g_critical (_("The cluster service is restarting, because it cannot tell the resource monitors how long servers may run: %s"), error->message);
+  g_signal_emit_by_name (self, "ended", CS_EXIT_AGAIN);
+  return FALSE;
+}
+
 const CsLoopHost cs_service_loop_host = {
   .get_watchdog = cs_service_get_watchdog,
   .feed_watchdog = cs_service_feed_watchdog,
+  .set_deadlines = set_deadlines_cb,
   .commit = commit_cb,
   .order = order_cb,
   .gossip = gossip_cb,

@@ -9,6 +9,8 @@
 #include "cs-database-cluster.h"
 #include "cs-exposure.h"
 #include "cs-first-start.h"
+#include "cs-freeze-record.h"
+#include "cs-freeze.h"
 #include "cs-gate.h"
 #include "cs-problem-watch.h"
 #include "cs-service-private.h"
@@ -240,6 +242,7 @@ cs_service_start_async (CsService           *self,
                         gpointer             user_data)
 {
   g_autoptr(CsMembership) membership = cs_membership_new ();
+  g_autoptr(GVariant) deadlines = cs_freeze_record_load (self->options.run_dir);
   CsClock now = cs_service_read_clock ();
   GError *error = NULL;
 
@@ -263,6 +266,8 @@ cs_service_start_async (CsService           *self,
     cs_engine_set_membership (self->engine, membership, &now); /* no node is known to be up yet */
   else
     cs_service_stand_alone (self, &now);
+  if (deadlines != NULL)
+    cs_freeze_inherit (self->engine, deadlines);
   cs_loop_start (&self->loop, &now);
   cs_problem_watch_start (self->engine);
   self->is_running = TRUE;

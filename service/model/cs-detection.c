@@ -56,6 +56,14 @@ cs_detection_get_time_ms (CsDetection self, guint n_nodes)
   return cs_detection_get_token_ms (self, n_nodes) * 22 / 10;
 }
 
+/* Returns how long a primary's servers run after the start of the last lease. That outlasts one membership change, so
+ * the failure of another node freezes nothing. */
+guint
+cs_detection_get_freeze_ms (guint detection_ms)
+{
+  return detection_ms + VIEW_MS + FAST_LEASE_SPARE_MS;
+}
+
 /**
  * cs_detection_get_lease_ms:
  * @self: the setting

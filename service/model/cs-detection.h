@@ -40,6 +40,7 @@ CsDetection cs_detection_get_configured (CsModel *model);
 const CsDetectionTiming *cs_detection_get_timing (CsDetection self);
 guint cs_detection_get_token_ms (CsDetection self, guint n_nodes);
 guint cs_detection_get_time_ms (CsDetection self, guint n_nodes);
+guint cs_detection_get_freeze_ms (guint detection_ms);
 guint cs_detection_get_lease_ms (CsDetection self, guint detection_ms, guint n_voters, gboolean has_device);
 
 G_END_DECLS

@@ -72,7 +72,7 @@ cs_order_kind_is_migration (CsOrderKind kind)
  *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
  *   for online: RecentlyOnline b, see cluster_resource_was_recently_online(), MayOverlap b, see cluster_resource_may_overlap(),
  *   and Priority u, by which starts take turns;
- *   for update: Frozen b (its processes are stopped until an update lacks this key);
+ *   ServedPaths as (it can get a deadline, and containers with these mounts belong to it); Frozen b (for a monitor of 0.5);
  *   for online and update: AcceptRole b (a check that finds the other role reports the state again, instead of a failure);
  *   for terminate: Confirmed b, see cs_order_is_confirmed();
  *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, Disks as, and Twin b (another resource with the

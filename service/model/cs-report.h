@@ -89,6 +89,7 @@ typedef enum
  * @wants_notify: for state online and attached: the resource uses notifications. Otherwise a notify order succeeds and does nothing
  * @checkpoint: for checkpoint
  * @culprit: for lost: this resource's call hung or crashed the monitor
+ * @is_old_monitor: for attached: the monitor is of release 0.5 or older
  * @process: pid of its monitor, 0 when there is none
  * @message: (nullable): why, for people
  * @health: (nullable): for health, %CS_HEALTH_TYPE
@@ -110,6 +111,7 @@ typedef struct
   gboolean wants_notify;
   guint checkpoint;
   gboolean culprit;
+  gboolean is_old_monitor;
   guint process;
   char *message;
   GVariant *health;

@@ -21,7 +21,7 @@
 gboolean
 cs_runtime_is_key (const char *key)
 {
-  static const char *const of_nodes[] = { "Membership", "Incarnation", "BootId", "LostAt", "StoppedBy", "Given", "Drain", "ColdDrain", "Failback", "Sbd", "DetectedCapacity", "SelfFencing", "Ended", "Probed", "Strays", "Newcomer", "LastFenced", "LeasePromise", NULL };
+  static const char *const of_nodes[] = { "Membership", "Incarnation", "BootId", "LostAt", "StoppedBy", "Given", "Drain", "ColdDrain", "Failback", "Sbd", "DetectedCapacity", "SelfFencing", "Ended", "Probed", "Strays", "Newcomer", "LastFenced", "LeasePromise", "FreezePromise", NULL };
   static const char *const of_groups[] = { "Owner", "LastOwner", "MovingTo", "MoveReason", "ColdMove", "Migration", "Failovers", "ColdHeld", "AwaitsRoom", "DrainedFrom", "ChosenOwner", "Phase", "Asked", "Resumed", NULL };
   static const char *const of_resources[] = { "Asked", "Resumed", "Waived", "ReportedDemands", "ChosenCheck", NULL };
   const char *name = strrchr (key, '/') + 1;

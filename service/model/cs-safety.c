@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "cs-checkpoint.h"
+#include "cs-clone.h"
+#include "cs-freeze-promise.h"
 #include "cs-group-links.h"
 #include "cs-harmless.h"
 #include "cs-key.h"
@@ -48,11 +50,19 @@ is_withdrawn (CsModel *model, const CsResource *resource)
          && g_variant_lookup (state, "needs-fencing", "b", NULL) && cs_level_is_reached (model, CS_LEVEL_7);
 }
 
+/* Nodes of release 0.5 would not keep the promise that the second way needs. */
+static gboolean
+is_safe_or_frozen (CsModel *model, CsResource *resource)
+{
+  return cs_safety_is_resource_safe (resource)
+         || (cs_freeze_makes_safe (resource) && cs_level_is_reached (model, CS_LEVEL_7));
+}
+
 static CsResource *
 find_own_unsafe (CsModel *model, const CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len; i++)
-    if (!cs_safety_is_resource_safe (group->resources->pdata[i]) || is_withdrawn (model, group->resources->pdata[i]))
+    if (!is_safe_or_frozen (model, group->resources->pdata[i]) || is_withdrawn (model, group->resources->pdata[i]))
       return group->resources->pdata[i];
   return NULL;
 }
@@ -98,6 +108,19 @@ add_companions (CsModel *model, CsGroup *group, GPtrArray *groups, GHashTable *s
     }
 }
 
+/* Returns: (transfer container): the configured @group, and all groups that move together with it */
+static GPtrArray *
+list_companions (CsModel *model, CsGroup *group)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  GPtrArray *groups = g_ptr_array_new ();
+
+  add_once (groups, seen, group);
+  for (guint i = 0; i < groups->len; i++)
+    add_companions (model, groups->pdata[i], groups, seen);
+  return groups;
+}
+
 /* Returns a resource that makes @group need fencing, or NULL. A clone counts as a whole, and so do groups that move
  * together. */
 CsResource *
@@ -106,19 +129,39 @@ cs_safety_find_unsafe (CsModel *model, CsGroup *group)
   CsGroup *defined = group->clone != NULL ? group->clone : group;
   CsResource *unsafe = find_own_unsafe (model, defined);
   g_autoptr (GPtrArray) groups = NULL;
-  g_autoptr (GHashTable) seen = NULL;
 
   if (unsafe != NULL || !cs_group_links_has_any (model, defined))
     return unsafe;
-  groups = g_ptr_array_new ();
-  seen = g_hash_table_new (NULL, NULL);
-  add_once (groups, seen, defined);
-  for (guint i = 0; i < groups->len && unsafe == NULL; i++)
-    {
-      unsafe = find_own_unsafe (model, groups->pdata[i]);
-      add_companions (model, groups->pdata[i], groups, seen);
-    }
+  groups = list_companions (model, defined);
+  for (guint i = 1; i < groups->len && unsafe == NULL; i++)
+    unsafe = find_own_unsafe (model, groups->pdata[i]);
   return unsafe;
+}
+
+/* Returns how many milliseconds after its last contact @node has frozen the primaries that the safe @group must wait
+ * for. 0: there are none. G_MAXUINT: it has not promised that, so the group needs fencing. */
+guint
+cs_safety_get_freeze_ms (CsModel *model, CsGroup *group, const CsNode *node)
+{
+  CsGroup *defined = group->clone != NULL ? group->clone : group;
+  g_autoptr (GPtrArray) groups = NULL;
+  guint longest_ms = 0;
+
+  if (!cs_group_is_promotable (defined) && !cs_group_links_has_any (model, defined))
+    return 0;
+  groups = list_companions (model, defined);
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *clone = groups->pdata[i];
+      guint ms;
+
+      if (!cs_group_is_promotable (clone) || cs_clone_get_primary (clone, node->id) == NULL
+          || !cs_freeze_is_awaited (clone))
+        continue;
+      ms = cs_freeze_read_promise (cs_freeze_get_promise (model, node->id), clone);
+      longest_ms = MAX (longest_ms, ms == 0 && cs_freeze_is_required (clone) ? G_MAXUINT : ms);
+    }
+  return longest_ms;
 }
 
 /* Whether a majority may take @group from a lost node without proof. Its stale copy must end with that node's lease. */
@@ -204,9 +247,9 @@ cs_safety_covers_cluster (CsModel *model)
   return has_any;
 }
 
-/* Whether @group, or its primary, was left running on a node whose service has stopped. */
+/* Whether @group, or its primary, is on a node whose service has stopped, or that would not freeze it. */
 static gboolean
-is_left_running (CsModel *model, CsGroup *group)
+would_run_on (CsModel *model, CsGroup *group)
 {
   guint n_parts = group->primaries != NULL ? group->primaries->len : 1;
 
@@ -215,7 +258,8 @@ is_left_running (CsModel *model, CsGroup *group)
       CsGroup *part = group->primaries != NULL ? group->primaries->pdata[i] : group;
       CsNode *owner = cs_model_get_node (model, cs_group_get_owner (part));
 
-      if (owner != NULL && cs_safety_has_left_running (owner)
+      if (owner != NULL
+          && (cs_safety_has_left_running (owner) || cs_safety_get_freeze_ms (model, group, owner) == G_MAXUINT)
           && !g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN))
         return TRUE;
     }
@@ -241,7 +285,7 @@ cs_safety_get_protection (CsModel *model, CsGroup *group)
     return "none";
   if (n_protected == n_hosts)
     return "fencing";
-  if (cs_safety_is_safe (model, group) && has_spare_votes (model) && !is_left_running (model, group))
+  if (cs_safety_is_safe (model, group) && has_spare_votes (model) && !would_run_on (model, group))
     return "safe";
   if (cs_harmless_needs_no_quorum (model, group))
     return "safe";
@@ -293,16 +337,15 @@ concerns_all_groups (const char *key)
          || (g_str_has_prefix (key, "/nodes/")
              && (g_str_has_suffix (key, "/Name") || g_str_has_suffix (key, "/Votes")
                  || g_str_has_suffix (key, "/CanHost") || g_str_has_suffix (key, "/Ended")
-                 || g_str_has_suffix (key, "/Incarnation")));
+                 || g_str_has_suffix (key, "/Incarnation") || g_str_has_suffix (key, "/" CS_FREEZE_PROMISE)));
 }
 
 /* Returns whether @key can change whether a group is safe, and touches the group of a resource. */
 static gboolean
 note_group_key (CsModel *model, const char *key)
 {
-  static const char *const names[] = {
-    "Group", "SafeWithoutFencing", "PossibleOwners", "DependsOn", "Clone", "FailoverWithoutQuorum", NULL
-  };
+  static const char *const names[] = { "Group", "SafeWithoutFencing",    "PossibleOwners", "DependsOn",
+                                       "Clone", "FailoverWithoutQuorum", "PrimaryOnly",    NULL };
   const CsResource *resource;
   CsKey parts;
 

@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 
 gboolean cs_safety_is_resource_safe (const CsResource *resource);
 CsResource *cs_safety_find_unsafe (CsModel *model, CsGroup *group);
+guint cs_safety_get_freeze_ms (CsModel *model, CsGroup *group, const CsNode *node);
 gboolean cs_safety_is_safe (CsModel *model, CsGroup *group);
 gboolean cs_safety_has_left_running (const CsNode *node);
 guint cs_safety_count_owned (CsModel *model, const char *node, guint *n_others);

@@ -23,6 +23,7 @@ G_BEGIN_DECLS
 #define CS_TRAIT_HAS_DEFINITION "HasDefinition"
 #define CS_TRAIT_SAFE_WITHOUT_FENCING "SafeWithoutFencing"
 #define CS_TRAIT_FREEZE_WHEN_ISOLATED "FreezeWhenIsolated"
+#define CS_TRAIT_SERVES_IN_KERNEL "ServesInKernel"
 #define CS_TRAIT_CHECKS_ITSELF "ChecksItself"
 #define CS_TRAIT_TAKES_OVER "TakesOver"
 #define CS_TRAIT_SHARES_STATE "SharesState"

@@ -69,6 +69,7 @@ model_dep = declare_dependency(
     'cs-rule-syntax.c',
     'cs-rules.c',
     'cs-runtime.c',
+    'cs-freeze-promise.c',
     'cs-harmless.c',
     'cs-safety.c',
     'cs-schema.c',

@@ -3,6 +3,7 @@
 monitor_protocol_inc = include_directories('protocol')
 monitor_protocol = static_library('cluster-monitor-protocol', files(
     'protocol/cs-active-record.c',
+    'protocol/cs-freeze-record.c',
     'protocol/cs-health-request.c',
     'protocol/cs-health-tls.c',
     'protocol/cs-lease-record.c',
@@ -98,6 +99,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/hosted/cs-hosted-checks.c',
     'host/hosted/cs-hosted-config.c',
     'host/hosted/cs-hosted-events.c',
+    'host/hosted/cs-hosted-freeze.c',
     'host/hosted/cs-hosted-hand-back.c',
     'host/hosted/cs-hosted-migration.c',
     'host/hosted/cs-hosted-orders.c',

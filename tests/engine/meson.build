@@ -6,6 +6,7 @@ team_dep = declare_dependency(
     'team-calls.c',
     'team-check.c',
     'team-clones.c',
+    'team-deadlines.c',
     'team-fence.c',
     'team-guest.c',
     'team-health.c',

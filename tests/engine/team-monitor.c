@@ -69,6 +69,7 @@ report (TeamNode        *node,
   resource = cs_model_get_resource (node->model, monitor->id);
   one->state = state;
   one->process = 4711;
+  one->is_old_monitor = node->has_old_monitors;
   one->role = state == CS_RESOURCE_ONLINE || kind == CS_REPORT_FAILED ? monitor->role : CS_ROLE_NONE;
   one->wants_notify = *monitor->name != '\0';
   one->message = g_strdup (message);
@@ -366,6 +367,9 @@ team_check (Team *self)
   g_autoptr(GHashTable) running = g_hash_table_new (g_str_hash, g_str_equal);
 
   team_roles_check (self);
+  for (guint i = 0, count = 0; i < self->n_nodes && self->single_server != NULL; i++)
+    if ((count += team_count_serving (&self->nodes[i], self->single_server)) > 1)
+      team_violate (self, "%s serves beside its successor", self->single_server);
   for (guint i = 0; i < self->n_nodes && self->n_nodes > 1 && !self->is_taken_over; i++)
     {
       GHashTableIter iter;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-freeze.h"
 #include "team.h"
 
 /* What becomes of machines, their services and the net between them. */
@@ -182,6 +183,8 @@ team_start_engine (TeamNode *node,
     cs_engine_set_lease (node->engine, node->lease_from_us, node->lease_us, FALSE, &self->now);
   node->watchdog = self->watchdog;
   node->watchdog_ms = self->watchdog_ms;
+  if (node->deadlines != NULL)
+    cs_freeze_inherit (node->engine, node->deadlines);
   loop = team_get_loop (node);
   cs_loop_start (&loop, &self->now);
 }
@@ -245,6 +248,7 @@ team_power_off (Team  *self,
   g_clear_pointer (&node->engine, cs_engine_free);
   g_hash_table_remove_all (node->monitors);
   g_hash_table_remove_all (node->strays);
+  g_clear_pointer (&node->deadlines, g_variant_unref);
   node->is_on = node->is_frozen = node->is_reboot_asked = node->is_restart_asked = FALSE;
   node->freezes += node->freezes % 2;
   node->lease_us = 0;

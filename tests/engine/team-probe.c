@@ -227,16 +227,15 @@ team_probe_take (TeamNode *node, TeamMonitor *monitor, const CsOrder *order)
 {
   Team *self = node->team;
   gboolean is_found = order->config != NULL && g_variant_lookup (order->config, "Found", "b", NULL);
+  const char *name;
 
   if (order->config != NULL)
     g_variant_lookup (order->config, "Maintenance", "b", &monitor->is_maintained);
   if (order->kind == CS_ORDER_UPDATE || order->kind == CS_ORDER_ONLINE)
-    {
-      gboolean is_frozen = order->config != NULL && g_variant_lookup (order->config, "Frozen", "b", NULL);
-
-      monitor->thaws += monitor->is_frozen && !is_frozen && monitor->state == MONITOR_UP;
-      monitor->is_frozen = is_frozen;
-    }
+    monitor->is_told_to_freeze = order->config != NULL && g_variant_lookup (order->config, "Frozen", "b", NULL);
+  if (order->config != NULL && g_variant_lookup (order->config, "ServedPaths", "as", NULL)
+      && g_variant_lookup (order->config, "Name", "&s", &name))
+    g_strlcpy (monitor->served, name, sizeof monitor->served);
   if (order->kind == CS_ORDER_UPDATE && (monitor->is_gone || monitor->hand_role != CS_ROLE_NONE))
     team_later (self, PROBE_MS, node, check_ends, g_strdup (monitor->id), g_free);
   if (order->kind == CS_ORDER_OFFLINE && is_found)

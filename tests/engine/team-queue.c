@@ -164,6 +164,7 @@ exit_cb (CsAction *action,
 static const CsLoopHost team_host = {
   .get_watchdog = team_get_watchdog,
   .feed_watchdog = team_feed,
+  .set_deadlines = team_set_deadlines,
   .commit = commit_cb,
   .order = team_order_cb,
   .gossip = gossip_cb,

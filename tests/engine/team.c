@@ -117,6 +117,7 @@ team_free (Team *self)
       g_clear_pointer (&node->engine, cs_engine_free);
       g_clear_object (&node->model);
       g_hash_table_unref (node->monitors);
+      g_clear_pointer (&node->deadlines, g_variant_unref);
       g_hash_table_unref (node->broken);
       g_hash_table_unref (node->sick);
       g_hash_table_unref (node->stuck);

@@ -102,7 +102,8 @@ typedef struct
   CsRole role;          /* CS_ROLE_UNKNOWN from the order to promote or demote until it is done */
   gint64 busy_until_us; /* with role orders */
   gboolean is_maintained;
-  gboolean is_frozen;
+  gboolean is_told_to_freeze;
+  char served[32];      /* the name of a resource that can get a deadline */
   guint thaws;          /* while it was up */
   gboolean is_gone;     /* it was stopped by hand, and the monitor has not noticed */
   CsRole hand_role;     /* likewise a role that was given by hand, or CS_ROLE_NONE */
@@ -167,6 +168,8 @@ typedef struct
   gboolean cannot_demote;
   gboolean strays_are_primaries;
   guint notify_ms;       /* if not 0, notifications take so long, and fail */
+  GVariant *deadlines;    /* (nullable): as its service has last set them in this boot */
+  gboolean has_old_monitors; /* they know no deadlines */
   gboolean cannot_probe;  /* like version 0.1 */
   gboolean is_mute;       /* its probes hang until this is reset */
   gboolean fails_probes;
@@ -260,6 +263,7 @@ struct _Team
   guint detection_ms;     /* as the engines are told */
   gboolean hears_machines; /* also those without a service, as Corosync does */
   gboolean is_taken_over; /* a takeover without fencing is meant to be possible: two may run */
+  const char *single_server; /* (nullable): the name of a resource that must never serve on two nodes */
   const CsLoopHost *host; /* (nullable): carries out actions in place of the team; its user data is the TeamNode */
   gpointer user_data;
   guint64 hash;
@@ -319,6 +323,11 @@ void      team_test_watchdog_cb (CsAction *action, gpointer user_data);
 void      team_reset        (TeamNode *node);
 void      team_freeze       (Team *self, guint number, gboolean with_machine);
 void      team_thaw         (Team *self, guint number);
+
+/* team-deadlines.c */
+gboolean  team_is_frozen    (TeamNode *node, const TeamMonitor *monitor);
+gboolean  team_set_deadlines (GVariant *deadlines, gpointer user_data);
+guint     team_count_serving (TeamNode *node, const char *name);
 
 /* team-fence.c */
 void      team_fence        (TeamNode *node, GVariant *order);

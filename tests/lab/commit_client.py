@@ -3,6 +3,7 @@
 """Commits numbered rows to MariaDB, and finds those that were acknowledged and then lost.
 
   commit_client.py write LOG ADDRESS...   append "NUMBER TIME ADDRESS NODE" to LOG for each acknowledged commit
+  commit_client.py read LOG ADDRESS       stay connected, and append the TIME of each answer to LOG
   commit_client.py lost LOG ADDRESS       print the lines of LOG whose rows the server lacks
 
 The first address is the virtual one. The others are those of the nodes, and also reach a deposed primary.
@@ -65,6 +66,15 @@ def write(log: pathlib.Path, *addresses: str) -> None:
         time.sleep(0.05)
 
 
+def read(log: pathlib.Path, address: str) -> None:
+    cursor = connect(address, 60)
+    while True:
+        cursor.execute("select 1")
+        with log.open("a") as answers:
+            answers.write(f"{time.monotonic():.3f}\n")
+        time.sleep(0.1)
+
+
 def print_lost(log: pathlib.Path, address: str) -> None:
     acknowledged = log.read_text().split("\n")[:-1]
     cursor = connect(address, 60)
@@ -78,5 +88,7 @@ def print_lost(log: pathlib.Path, address: str) -> None:
 if __name__ == "__main__":
     if sys.argv[1] == "write":
         write(pathlib.Path(sys.argv[2]), *sys.argv[3:])
+    elif sys.argv[1] == "read":
+        read(pathlib.Path(sys.argv[2]), sys.argv[3])
     else:
         print_lost(pathlib.Path(sys.argv[2]), sys.argv[3])

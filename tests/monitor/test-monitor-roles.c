@@ -311,20 +311,6 @@ START_TEST (the_role_survives_a_restart_of_clusterd)
 }
 END_TEST
 
-START_TEST (a_frozen_primary_does_not_survive_a_restart_of_clusterd)
-{
-  g_autoptr (CsReport) report = NULL;
-
-  start ("", CLONE ", 'Frozen': <true>");
-  expect_answer (monitor_fixture_give (fixture, CS_ORDER_PROMOTE, ID_A, NULL), CS_ROLE_PRIMARY, NULL);
-  monitor_fixture_drop_pool (fixture);
-  monitor_fixture_start (fixture);
-  report = monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_OFFLINE);
-  ck_assert_str_eq (report->message, "terminated because the cluster service restarted while it was frozen");
-  ck_assert_uint_eq (monitor_fixture_count_trace (fixture, "demote"), 0);
-}
-END_TEST
-
 START_TEST (a_stray_primary_is_adopted_or_demoted)
 {
   g_autoptr (CsReport) report = NULL;
@@ -378,7 +364,6 @@ main (void)
   tcase_add_loop_test (tests, a_check_finds_a_wrong_role, 0, 2);
   tcase_add_test (tests, a_check_during_a_hold_reports_the_other_role);
   tcase_add_test (tests, the_role_survives_a_restart_of_clusterd);
-  tcase_add_test (tests, a_frozen_primary_does_not_survive_a_restart_of_clusterd);
   tcase_add_loop_test (tests, a_stray_primary_is_adopted_or_demoted, 0, 2);
   tcase_add_test (tests, a_probe_reports_a_missing_secret);
   suite_add_tcase (suite, tests);

@@ -23,6 +23,13 @@ sim_clones_are_used (const SimStory *story)
          || ((story->way & SIM_UNFENCED) != 0 && story->seed % 3 == 0);
 }
 
+/* The database is then a volume, and the address is a server that its node freezes. */
+static gboolean
+has_server (const SimStory *story)
+{
+  return (story->way & SIM_UNFENCED) != 0 && story->seed % 3 == 0 && story->seed % 9 != 0;
+}
+
 static guint
 count_roles (const SimStory *story)
 {
@@ -52,7 +59,14 @@ sim_clones_add (const SimStory *story, CsTransaction *transaction)
   add_resource (transaction, DATABASE);
   add_resource (transaction, ADDRESS);
   cs_engine_set (transaction, CS_OBJECT_RESOURCE, ADDRESS, "PrimaryOnly", g_variant_new_boolean (TRUE));
-  if ((story->way & SIM_UNFENCED) != 0)
+  if (has_server (story))
+    {
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, DATABASE, "Type", g_variant_new_string ("volume"));
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, DATABASE, "SafeWithoutFencing", g_variant_new_string ("auto"));
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, ADDRESS, "Type", g_variant_new_string ("server"));
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, ADDRESS, "SafeWithoutFencing", g_variant_new_string ("auto"));
+    }
+  else if ((story->way & SIM_UNFENCED) != 0)
     {
       cs_engine_set (transaction, CS_OBJECT_RESOURCE, DATABASE, "SafeWithoutFencing", g_variant_new_string ("yes"));
       cs_engine_set (transaction, CS_OBJECT_RESOURCE, ADDRESS, "SafeWithoutFencing", g_variant_new_string ("yes"));
@@ -64,6 +78,17 @@ sim_clones_add (const SimStory *story, CsTransaction *transaction)
       cs_attributes_put (transaction, node, CS_ATTRIBUTE_SCORE_PREFIX DATABASE,
                          sim_random_hits (&random, 500) ? "10" : "100", CS_ATTRIBUTE_PERMANENT);
     }
+}
+
+void
+sim_clones_equip (SimMachine *machine)
+{
+  if (!has_server (machine->node->sim->story))
+    return;
+  team_add_type (machine->team, "{'Name': <'volume'>, 'Module': <'/v.so'>, 'CanPromote': <true>, 'Traits': "
+                                "<{'DirectoriesProperty': 'Directories', 'SafeWithoutFencing': 'true'}>}");
+  team_add_type (machine->team,
+                 "{'Name': <'server'>, 'Module': <'/s.so'>, 'Traits': <{'FreezeWhenIsolated': 'true'}>}");
 }
 
 /* Returns whether the operator's call was about the clone. */
@@ -123,6 +148,26 @@ sim_clones_check (Sim *sim)
   if (primaries > count_roles (sim->story))
     sim_violate (sim, "the clone has %u primaries: a promotion began before the old one was demoted or gone",
                  primaries);
+}
+
+/* Without fencing, an old primary may remain, but its server is frozen before another one starts. */
+void
+sim_clones_check_servers (Sim *sim)
+{
+  guint servers = 0;
+
+  for (guint32 i = 1; i <= sim->n_nodes && has_server (sim->story); i++)
+    if (sim->nodes[i].machine != NULL)
+      {
+        Team *team = sim->nodes[i].machine->team;
+        gint64 seen_us = team->now.steady_us;
+
+        team->now.steady_us = sim->now + sim->nodes[i].offset_us;
+        servers += team_count_serving (sim->nodes[i].machine->host, ADDRESS);
+        team->now.steady_us = seen_us;
+      }
+  if (servers > count_roles (sim->story))
+    sim_violate (sim, "%u servers answer: a successor started before the old one was frozen", servers);
 }
 
 /* In the end, a clone that is wanted runs on every node and has all its primaries. Returns what is not so, or NULL. */

@@ -163,6 +163,7 @@ sim_groups_check (SimNode *node)
     }
   if ((sim->story->way & SIM_ISOLATION) != 0 && !sim->story->has_watchdogs)
     check_kept (node);
+  sim_clones_check_servers (sim);
   if (sim_manual_is_used (sim->story) || (sim->story->way & (SIM_UNFENCED | SIM_ISOLATION)) != 0) /* the operator or a stale copy may break these rules */
     return;
   sim_links_check (sim);

@@ -5,6 +5,7 @@
 
 #include "cs-detection.h"
 #include "cs-protection.h"
+#include "sim-clones.h"
 #include "sim-guests.h"
 #include "sim-machine.h"
 #include "sim-manual.h"
@@ -42,6 +43,7 @@ sim_machine_new (SimNode *node)
     sim_guests_equip (self);
   if (node->sim->sites != NULL)
     sim_servers_equip (self);
+  sim_clones_equip (self);
   self->team->reboot_ms = 0;
   self->team->trace = node->sim->trace != NULL ? g_string_new (NULL) : NULL;
   self->host = &self->team->nodes[0];

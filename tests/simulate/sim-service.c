@@ -59,7 +59,8 @@ fence_cb (CsFences *fences,
 static void
 open_cluster (SimMachine *self)
 {
-  static const char *const types[] = { "app", NULL }, *const guest_types[] = { "guest", "guest-agent", "app", NULL };
+  static const char *const types[] = { "app", "volume", "server", NULL };
+  static const char *const guest_types[] = { "guest", "guest-agent", "app", NULL };
   static const char *const site_types[] = { "app", "vip", NULL };
   CsIdentity identity = { .cluster_id = (char *) SIM_CLUSTER_ID, .node = self->node->number };
   SimService *service = &self->service;
@@ -258,6 +259,7 @@ exit_cb (CsAction *action,
 const CsLoopHost sim_service_host = {
   .get_watchdog = team_get_watchdog,
   .feed_watchdog = team_feed,
+  .set_deadlines = team_set_deadlines,
   .commit = commit_cb,
   .order = team_order_cb,
   .gossip = gossip_cb,

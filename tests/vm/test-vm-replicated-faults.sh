@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # A client commits numbered rows to MariaDB on a replicated volume, in a cluster without fencing. No acknowledged commit
-# may vanish, and both copies must return without an administrator.
+# may vanish, a replaced server must not answer, and both copies must return without an administrator.
 #
 #   test-vm-replicated-faults.sh BUILD_DIRECTORY [STEP]...
 # shellcheck disable=SC2317 # run_steps calls the functions
@@ -14,8 +14,8 @@ here=$(dirname "$(readlink -f "$0")")/../lab
 . "$here/vm-shop.sh"
 
 steps=("${@:2}")
-[ $# -gt 1 ] || steps=(move replication-network cluster-network both-networks pause pause-secondary power-cut
-  reboot-while-suspended failed-disk stale-copy resync-source resync-target blackout resource-only)
+[ $# -gt 1 ] || steps=(move replication-network cluster-network both-networks hung-service hung-corosync pause
+  pause-secondary power-cut reboot-while-suspended failed-disk stale-copy resync-source resync-target blackout resource-only)
 
 boot_of () { on "$1" cat /proc/sys/kernel/random/boot_id; }
 # The client still reaches the primary.
@@ -24,6 +24,11 @@ isolate_primary () { part_primary; "$lab" cut "$primary" $replication_cable; }
 heal () { "$lab" heal "$primary" $replication_cable; "$lab" heal-all; }
 freeze_primary () { "$lab" freeze "$primary"; }
 thaw_primary () { "$lab" thaw "$primary"; }
+signal_unit () { on "$primary" systemctl kill --kill-who=main --signal="$1" "$2"; }
+hang_service () { signal_unit STOP clusterd; part_primary; }
+resume_service () { signal_unit CONT clusterd || true; heal; }
+hang_corosync () { signal_unit STOP corosync; }
+resume_corosync () { signal_unit CONT corosync || true; }
 
 # depose FAULT REPAIR: the secondary takes over, and the old primary rejoins without a reboot.
 depose ()
@@ -39,6 +44,25 @@ depose ()
   [ "$(boot_of "$primary")" = "$boot" ] || wrong "$primary has rebooted"
 }
 
+# Like depose. A client stays connected to the old primary, and gets no answer after the successor's first commit.
+depose_silently ()
+{
+  local reader count last first
+
+  : >"$shared/answers"
+  "$lab" client python3 /shared/commit_client.py read /shared/answers "10.77.1.${primary#n}" 2>/dev/null &
+  reader=$!
+  within 60 test -s "$shared/answers"
+  count=$(wc -l <"$shared/commits")
+  depose "$@"
+  kill $reader 2>/dev/null || true
+  wait $reader || true
+  last=$(tail -n 1 "$shared/answers")
+  first=$(awk -v skip="$count" -v node="$secondary" 'NR > skip && $4 == node { print $2; exit }' "$shared/commits")
+  echo "The old primary last answered at $last s, and its successor first committed at $first s."
+  awk "BEGIN { exit !($last < $first) }" || wrong "the old primary answered after its successor"
+}
+
 # The primary has lost power, and has the only current copy.
 check_stale_copy_waits ()
 {
@@ -50,8 +74,10 @@ check_stale_copy_waits ()
   "$lab" start "$primary"
 }
 
-try_cluster-network () { depose part_primary heal; }
-try_both-networks () { depose isolate_primary heal; }
+try_cluster-network () { depose_silently part_primary heal; }
+try_both-networks () { depose_silently isolate_primary heal; }
+try_hung-service () { depose_silently hang_service resume_service; }
+try_hung-corosync () { depose_silently hang_corosync resume_corosync; }
 try_pause () { depose freeze_primary thaw_primary; }
 
 try_replication-network ()

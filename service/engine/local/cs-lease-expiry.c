@@ -4,26 +4,21 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-activity.h"
-#include "cs-clone.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
-#include "cs-instances.h"
+#include "cs-freeze-state.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-listening.h"
 #include "cs-local-state.h"
-#include "cs-object-keys.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
 #include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
 #include "cs-timers.h"
-#include "cs-traits.h"
-#include "cs-unfenced.h"
 
-/* What this node may start under its lease, what it freezes while the lease is in doubt, and what it terminates when
- * the lease ends. */
+/* What this node may start under its lease, and what it terminates when the lease ends. */
 
 #define REFUSE(why, reason) (CS_WHY_SET (why, reason), FALSE)
 
@@ -64,6 +59,10 @@ cs_lease_check (const CsRunCheck *check)
                           cs_why_new (withheld, NULL));
   if (check->question == CS_QUESTION_START && check->resource != NULL && cs_lease_may_restart (self, check->resource))
     return CS_RUN_ALLOWED;
+  if (check->question == CS_QUESTION_START && check->resource != NULL && cs_lease_is_held (self)
+      && cs_freeze_is_frozen (self, check->resource))
+    return CS_RUN_REFUSE (check, CS_RUN_WAITS,
+                          cs_why_new (_ ("this node is waiting for its lease to be renewed"), NULL));
   if (check->question == CS_QUESTION_START)
     return !cs_ownership_is_mine (self, check->group) || cs_lease_may_start (self, check->why) ? CS_RUN_ALLOWED
                                                                                                : CS_RUN_WAITS;
@@ -84,12 +83,10 @@ cs_lease_set (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_star
 {
   gboolean had_lease = self->now.steady_us < self->lease->until_us && !self->lease->is_over,
            has_lease = now->steady_us < until_us;
-  gboolean turns =
-    had_lease != has_lease || (may_start && (self->lease->is_start_awaited || self->lease->is_thaw_awaited));
+  gboolean turns = had_lease != has_lease || (may_start && self->lease->is_start_awaited);
 
   self->now = *now;
   self->lease->is_start_awaited &= !may_start;
-  self->lease->is_thaw_awaited &= !may_start;
   self->due->promise |= until_us - from_us != self->lease->until_us - self->lease->from_us;
   if (from_us != self->lease->from_us)
     cs_activity_recount (self);
@@ -138,63 +135,4 @@ cs_lease_ended (CsEngine *self)
         terminate_now (self, group->resources->pdata[j]);
     }
   cs_engine_mark_all (self);
-}
-
-/* A renewal comes with everything that the other nodes have decided meanwhile. */
-static gboolean
-is_renewed (CsEngine *self, gint64 since_us)
-{
-  return self->lease->may_start && self->lease->from_us > since_us && cs_lease_is_connected (self);
-}
-
-/* The revision that gave this node the primary role of @resource, or 0 if it does not have that role. */
-static guint64
-get_role_token (CsEngine *self, CsResource *resource)
-{
-  CsGroup *primary = cs_clone_get_primary (resource->group->clone, resource->group->node);
-
-  return primary != NULL ? cs_engine_get_revision (self, CS_OBJECT_GROUP, primary->id, "Owner") : 0;
-}
-
-/* A frozen primary may hold a request to cancel a commit, and would then acknowledge that commit. So it runs again only
- * if it has had the role without a break. The owners alone do not show that: a busy node applies many changes at once,
- * and may have lost its groups and got them back. */
-static void
-look_at_frozen (CsEngine *self, CsResource *resource, CsInstanceRun *run)
-{
-  const CsResourceRun *own = cs_engine_resource_run (resource);
-
-  if (own->here == CS_RESOURCE_OFFLINE_PENDING && own->is_forced)
-    return;
-  if (run->frozen_token == 0 || run->frozen_token != get_role_token (self, resource))
-    cs_local_state_terminate (self, resource, _ ("terminated because it lost the primary role while it was frozen"));
-  else if (self->lease->is_over)
-    terminate_now (self, resource);
-  else if (is_renewed (self, run->frozen_us))
-    {
-      run->frozen_us = 0;
-      cs_engine_give_order (self, resource, CS_ORDER_UPDATE);
-    }
-}
-
-/* An isolated node cannot tell whether the others replace its primary, or whether the network has failed for all of
- * them. A frozen primary answers no client in the first case, and needs no restart in the second. */
-void
-cs_lease_look_at_instance (CsEngine *self, CsResource *resource)
-{
-  CsInstanceRun *run = cs_instances_get_run (self, resource);
-
-  if (cs_activity_of_resource (resource) == CS_ACTIVITY_NONE)
-    run->frozen_us = 0;
-  else if (run->frozen_us != 0)
-    look_at_frozen (self, resource, run);
-  else if (run->role == CS_ROLE_PRIMARY && !cs_lease_runs_on (self)
-           && cs_unfenced_may_be_replaced (self, resource->group)
-           && cs_resource_has_trait (resource, CS_TRAIT_FREEZE_WHEN_ISOLATED))
-    {
-      run->frozen_us = self->now.steady_us;
-      run->frozen_token = get_role_token (self, resource);
-      cs_engine_give_order (self, resource, CS_ORDER_UPDATE);
-    }
-  self->lease->is_thaw_awaited |= run->frozen_us != 0;
 }

@@ -9,6 +9,5 @@ gboolean cs_lease_may_start (CsEngine *self, CsWhy **why);
 CsRunVerdict cs_lease_check (const CsRunCheck *check);
 void cs_lease_set (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_start, const CsClock *now);
 void cs_lease_ended (CsEngine *self);
-void cs_lease_look_at_instance (CsEngine *self, CsResource *resource);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 #include "cs-commit.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
+#include "cs-freeze-state.h"
 #include "cs-key.h"
 #include "cs-lease-promise.h"
 #include "cs-lease.h"
@@ -49,6 +50,15 @@ promised (CsEngine *self, const char *subject, const GError *error)
     cs_engine_try_again (self);
 }
 
+/* Has both promises that follow from the configuration worked out again. */
+void
+cs_lease_promise_review (CsEngine *self)
+{
+  self->due->lease_promise = TRUE;
+  self->lease->freeze->is_refused = FALSE;
+  g_clear_pointer (&self->lease->freeze->clones, g_ptr_array_unref);
+}
+
 /* A log entry has changed @key. Starting, stopping or moving a group does not change the promise. */
 void
 cs_lease_promise_note_key (CsEngine *self, const char *key)
@@ -58,7 +68,8 @@ cs_lease_promise_note_key (CsEngine *self, const char *key)
   if (cs_key_parse (key, &parts)
       && (cs_key_is (&parts, CS_OBJECT_GROUP, "Revised") || cs_key_is (&parts, CS_OBJECT_GROUP, "PersistentState")))
     return;
-  self->due->lease_promise |= !cs_runtime_is_key (key);
+  if (!cs_runtime_is_key (key))
+    cs_lease_promise_review (self);
 }
 
 void

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+void cs_lease_promise_review (CsEngine *self);
 void cs_lease_promise_note_key (CsEngine *self, const char *key);
 void cs_lease_promise_look (CsEngine *self);
 

@@ -3,6 +3,7 @@
 
 #include "cs-commit.h"
 #include "cs-decision.h"
+#include "cs-freeze-promise.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 
@@ -20,8 +21,10 @@ cs_decision_require_node (CsDecision *self, CsNode *node)
   if (!g_hash_table_add (self->required, node->id))
     return;
   cs_ownership_require_node (self->engine, cs_decision_get_change (self), node);
-  if (!node->is_up)
-    cs_ownership_require_same (self->engine, self->change, CS_OBJECT_NODE, node->id, "LeasePromise");
+  if (node->is_up)
+    return;
+  cs_ownership_require_same (self->engine, self->change, CS_OBJECT_NODE, node->id, "LeasePromise");
+  cs_ownership_require_same (self->engine, self->change, CS_OBJECT_NODE, node->id, CS_FREEZE_PROMISE);
 }
 
 /* Whether the node is lost, or becomes lost with this decision. */

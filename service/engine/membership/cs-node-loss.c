@@ -139,16 +139,24 @@ continue_migration (CsDecision *self,
                         why_free_everywhere (self, group, &which) != NULL ? CS_MIGRATION_NONE : cs_migration_state_skip (migration.state), error);
 }
 
-/* Whether @group follows a primary role that this decision takes from @owner. The next decision then places it. */
+/* Whether @group follows a primary role that this decision or a later one takes from @owner. The next decision then places it. */
 static gboolean
 awaits_primary (CsDecision *self,
                 CsGroup    *group,
                 CsNode     *owner)
 {
+  g_autoptr(GHashTable) nodes = NULL;
+  CsGroup *primary;
+
   if (g_hash_table_contains (self->stopped, owner->id))
-    return cs_anchors_have_owner_in (self->engine->model, group, self->stopped);
-  return g_hash_table_contains (self->lost, owner->id) && cs_unfenced_is_enough (self->engine, group, owner)
-         && cs_anchors_have_owner_in (self->engine->model, group, self->lost);
+    return cs_anchors_find_owned_by (self->engine->model, group, self->stopped) != NULL;
+  if (!cs_decision_is_lost (self, owner) || !cs_unfenced_is_enough (self->engine, group, owner))
+    return FALSE;
+  nodes = g_hash_table_new (g_str_hash, g_str_equal);
+  g_hash_table_add (nodes, owner->id);
+  primary = cs_anchors_find_owned_by (self->engine->model, group, nodes);
+  return primary != NULL && (g_hash_table_contains (self->lost, owner->id)
+                             || (!cs_group_is_held (primary) && cs_unfenced_is_enough (self->engine, primary, owner)));
 }
 
 static void

@@ -91,9 +91,9 @@ cs_anchors_are_online (CsPlacement *placement, CsGroup *group, CsNode *node)
   return TRUE;
 }
 
-/* Whether @group follows a primary role whose owner's id is a key of @nodes. */
-gboolean
-cs_anchors_have_owner_in (CsModel *model, CsGroup *group, GHashTable *nodes)
+/* Returns a primary role that @group follows and whose owner's id is a key of @nodes, or NULL. */
+CsGroup *
+cs_anchors_find_owned_by (CsModel *model, CsGroup *group, GHashTable *nodes)
 {
   const GArray *links = cs_group_links_get (model, group);
 
@@ -106,9 +106,9 @@ cs_anchors_have_owner_in (CsModel *model, CsGroup *group, GHashTable *nodes)
 
       for (guint j = 0; j < providers->len && (link->flags & CS_LINK_PRIMARY) && follows; j++)
         if (g_hash_table_contains (nodes, cs_group_get_owner (providers->pdata[j])))
-          return TRUE;
+          return providers->pdata[j];
     }
-  return FALSE;
+  return NULL;
 }
 
 /* Returns: (transfer container): the providers whose nodes the tie of @group prefers. Scores place a tie that has a

@@ -5,6 +5,6 @@
 
 char *cs_anchors_why_not (CsPlacement *placement, CsGroup *group, CsNode *node);
 gboolean cs_anchors_are_online (CsPlacement *placement, CsGroup *group, CsNode *node);
-gboolean cs_anchors_have_owner_in (CsModel *model, CsGroup *group, GHashTable *nodes);
+CsGroup *cs_anchors_find_owned_by (CsModel *model, CsGroup *group, GHashTable *nodes);
 GPtrArray *cs_anchors_list_preferred (CsPlacement *placement, CsGroup *group);
 gint64 cs_anchors_count_preferred (CsPlacement *placement, CsGroup *group, CsNode *node);

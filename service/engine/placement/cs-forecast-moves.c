@@ -139,7 +139,7 @@ place_plain_groups (CsOutcomes *self, gboolean is_first)
       CsOutcome *outcome = cs_outcomes_find (self, groups->pdata[i]);
 
       if (is_first && outcome->from != NULL
-          && cs_anchors_have_owner_in (self->engine->model, outcome->group, self->lost))
+          && cs_anchors_find_owned_by (self->engine->model, outcome->group, self->lost) != NULL)
         self->is_room_contested = step.has_changed = TRUE; /* it may displace the groups that go first */
       else
         give_node (&step, outcome);

@@ -9,7 +9,6 @@
 #include "cs-instance-gossip.h"
 #include "cs-instance.h"
 #include "cs-instances.h"
-#include "cs-lease-expiry.h"
 #include "cs-local-state.h"
 #include "cs-notifications.h"
 #include "cs-ownership.h"
@@ -180,7 +179,6 @@ cs_instance_look (CsEngine *self, CsGroup *instance)
       CsResource *resource = instance->resources->pdata[i];
 
       look_at_restart (self, resource);
-      cs_lease_look_at_instance (self, resource);
       cs_notifications_look (self, resource);
       cs_roles_look (self, resource);
       cs_decide_begin_pass (self);

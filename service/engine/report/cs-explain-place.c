@@ -191,6 +191,12 @@ cs_explain_unclean_owner (CsEngine      *self,
 
   if (owner == NULL || !is_unclean (owner) || cs_pair_get_lost (self) == owner)
     return FALSE;
+  if (cs_unfenced_awaits_freeze (self, group, owner))
+    {
+      cs_explain_lead (explanation, _("Group “%s” fails over in a few seconds, when the lost node “%s” has frozen its servers."),
+                       cs_group_get_name (group), cs_node_get_name (owner));
+      return TRUE;
+    }
   cs_explain_lead (explanation, _("Group “%s” is waiting for fencing of node “%s”, which was lost and may still be running it."),
                    cs_group_get_name (group), cs_node_get_name (owner));
   if (cs_unfenced_is_waived (self, group, owner))

@@ -23,6 +23,7 @@
 #include "cs-rivals.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-unfenced.h"
 
 /* The state that this node shows for a group that it does not own. */
 
@@ -94,6 +95,9 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
                && is_wanted (group)
              ? CS_GROUP_BLOCKED
              : CS_GROUP_UNKNOWN;
+  if (*state == CS_GROUP_BLOCKED && cs_unfenced_awaits_freeze (self, group, owner))
+    return cs_why_printf (_ ("waiting a few seconds, until the lost node “%s” has frozen its servers"),
+                          cs_node_get_name (owner));
   if (*state == CS_GROUP_BLOCKED)
     {
       g_autofree char *fencing = cs_fencing_describe (self, owner);

@@ -142,7 +142,6 @@ answer_attach (CsMonitorHost         *self,
   g_hash_table_iter_init (&iter, self->hosted);
   while (g_hash_table_iter_next (&iter, NULL, &hosted))
     {
-      cs_hosted_end_if_frozen (hosted);
       g_variant_builder_add_value (&held, cs_hosted_to_held (hosted));
       cs_hosted_repeat (hosted);
     }

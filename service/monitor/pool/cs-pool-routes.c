@@ -286,6 +286,7 @@ cs_pool_take_held (CsMonitorPool *pool,
       report = cs_report_new (CS_REPORT_ATTACHED, id, run);
       report->state = state;
       report->process = cs_monitor_get_pid (member->monitor);
+      report->is_old_monitor = cs_monitor_get_protocol (member->monitor) <= CS_MONITOR_PROTOCOL_OLDEST;
       cs_monitor_fill_held_role (member->monitor, report);
       report->message = message[0] != '\0' ? g_strdup (message) : NULL;
       cs_pool_emit_report (pool, report);

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Tests PostgreSQL on three nodes without fencing: a short failure of the whole network, clients that cancel their
-# commits on an isolated primary, and a firewall that closes the primary's port.
+# commits on an isolated primary, clients that stay connected to a replaced one, and a firewall that closes its port.
 #
 #   test-postgresql-unfenced.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -32,6 +32,55 @@ start_psql ()
 }
 count_acknowledged () { grep -c "INSERT 0 1" "$rows.canceled"; }
 
+# Stays connected to one node, and records the time of each answer.
+start_reader ()
+{
+  PGPASSWORD=app ip netns exec "cl-$CLUSTER_LAB-switches" timeout 300 psql -XAt -h "10.77.1.${1#n}" -U app postgres \
+    >"$rows.answers" 2>/dev/null < <(yes "SELECT extract(epoch FROM clock_timestamp()) FROM pg_sleep(0.05);" || true) &
+  client=$!
+  await_answers
+}
+has_answers () { [ "$(wc -l <"$rows.answers")" -ge "$1" ]; }
+await_answers () { within 60 has_answers $(($(wc -l <"$rows.answers") + 5)); }
+signal_unit () { on "$primary" systemctl kill --kill-who=main --signal="$1" "$2"; }
+ticker_of () { on "$1" systemctl show --value -p MainPID ticker; }
+count_freezes () { on "$primary" journalctl --quiet --output=cat CLUSTER_RESOURCE=db-server | grep -c '^Frozen' || true; }
+isolate () { "$lab" partition "$primary" "$(others_of "$primary" | paste -sd ,)"; }
+hang_service () { signal_unit STOP clusterd; isolate; }
+hang_corosync () { signal_unit STOP corosync; }
+# Sets written to the time of a commit on another node.
+write_elsewhere ()
+{
+  for successor in $(others_of "$primary"); do
+    written=$(sql "$successor" "INSERT INTO marks VALUES (1) RETURNING extract(epoch FROM clock_timestamp())") && return
+  done
+  return 1
+}
+
+# replace_primary FAULT
+replace_primary ()
+{
+  local ticker last began
+
+  ticker=$(ticker_of "$primary")
+  start_reader "$primary"
+  began=$EPOCHREALTIME
+  "$1"
+  within 60 write_elsewhere
+  is_frozen "$primary" "$ticker" || ! on "$primary" test -e "/proc/$ticker" || wrong "the unit of the old primary still runs"
+  sleep 1
+  signal_unit CONT clusterd || true
+  signal_unit CONT corosync || true
+  "$lab" heal-all
+  wait "$client" || true
+  last=$(tail -n 1 "$rows.answers")
+  awk "BEGIN { printf \"The last answer came after %.1f s, and the next commit after %.1f s.\n\", $last - $began, $written - $began }"
+  awk "BEGIN { exit !($last < $written) }" || wrong "the old primary answered after its successor"
+  primary=$successor
+  within 120 is_protected "$primary"
+  within 60 group_is "$primary" db online
+}
+
 step "the template, and no other setting"
 CLUSTER_LAB_SERVICES=postgresql "$lab" up 3 --tree "$tree" --setup "$here/services-setup.sh"
 as_client ip address add 10.77.1.200/24 dev switch0
@@ -59,7 +108,7 @@ within 60 is_protected "$primary"
 step "a client cancels its commit on an isolated primary, which returns before its lease ends"
 other=${others[0]}
 start_psql "$primary"
-"$lab" partition "$primary" "$(others_of "$primary" | paste -sd ,)"
+isolate
 await_frozen "$primary" "$pid"
 # A commit that is canceled before the failure is detected can be lost; see docs/protection.md.
 kill -INT "$client"
@@ -74,6 +123,39 @@ within 120 is_protected "$primary"
 [ "$(sql "$primary" "SELECT count(*) FROM numbers WHERE n = -1")" -ge "$(count_acknowledged)" ] \
   || wrong "the canceled commit was acknowledged and lost"
 sql "$primary" "DELETE FROM numbers WHERE n = -1"
+
+step "a unit joins the primary"
+for node in n1 n2 n3; do
+  on $node sh -c 'printf "[Service]\nExecStart=/bin/sleep infinity\n" >/etc/systemd/system/ticker.service; systemctl daemon-reload'
+done
+on n1 cluster resource create ticker --group db --type generic-service ServiceName=ticker PrimaryOnly=yes SafeWithoutFencing=yes
+on n1 cluster online db
+sql "$primary" "CREATE TABLE marks (n int)"
+
+step "a restart of clusterd freezes nothing"
+start_reader "$primary"
+freezes=$(count_freezes)
+on "$primary" systemctl stop clusterd
+sleep 6 # longer than a deadline
+on "$primary" systemctl start clusterd
+within 60 are_up n1 n2 n3
+within 120 is_protected "$primary"
+[ "$(count_freezes)" = "$freezes" ] || wrong "the primary was frozen"
+
+step "clusterd hangs for a moment, and the client keeps its connection"
+pid=$(postmaster_of "$primary")
+signal_unit STOP clusterd
+await_frozen "$primary" "$pid"
+signal_unit CONT clusterd
+await_answers
+kill "$client"
+wait "$client" || true
+[ "$(count_freezes)" -gt "$freezes" ] || wrong "the journal does not show the freeze"
+
+for fault in isolate hang_service hang_corosync; do
+  step "$fault: the old primary answers nobody after its successor's first commit"
+  replace_primary $fault
+done
 
 step "a firewall drops everything that is sent to the primary's port"
 sleep 10 # the check from outside must have passed here

@@ -17,6 +17,8 @@
 
 /* A stale copy is expected for this long. No lease with the built-in timeouts is longer. */
 #define OVERLAP_US (3 * G_TIME_SPAN_MINUTE)
+/* For a monitor to wake up and to signal its processes. The clocks may also differ by 1%. */
+#define FREEZE_MARGIN_US (500 * G_TIME_SPAN_MILLISECOND)
 
 /* The configuration may have changed since @node was last in contact. */
 static gboolean
@@ -31,10 +33,32 @@ cs_unfenced_is_enough (CsEngine *self, CsGroup *group, CsNode *node)
 {
   return cs_safety_is_safe (self->model, group)
          && (!cs_safety_has_left_running (node) || cs_harmless_needs_no_quorum (self->model, group))
-         && !may_keep_running (self, group, node);
+         && !may_keep_running (self, group, node) && cs_safety_get_freeze_ms (self->model, group, node) != G_MAXUINT;
 }
 
-/* Likewise for a group with AllowUnfencedTakeover, after the delay. */
+/* Returns the steady time at which @node has frozen the servers that @group waits for. Its deadlines count from the
+ * start of a lease, as its watchdog's does; see cs-self-fencing-wait.c. */
+static gint64
+get_frozen_us (CsEngine *self, CsGroup *group, const CsNode *node)
+{
+  const CsMembership *membership = self->presence->membership;
+  gint64 freeze_us = cs_safety_get_freeze_ms (self->model, group, node) * G_TIME_SPAN_MILLISECOND, heard_us;
+
+  if (freeze_us == 0)
+    return 0;
+  if (membership->leads_since_us == 0 || !cs_membership_is_silent (membership, node->id, &heard_us))
+    return G_MAXINT64;
+  return MAX (heard_us, membership->leads_since_us) + freeze_us + freeze_us / 100 + FREEZE_MARGIN_US;
+}
+
+/* Whether @group needs no proof, but waits until @node has frozen a primary. */
+gboolean
+cs_unfenced_awaits_freeze (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  return cs_unfenced_is_enough (self, group, node) && cs_safety_get_freeze_ms (self->model, group, node) != 0;
+}
+
+/* Like cs_unfenced_is_enough(), for a group with AllowUnfencedTakeover, after the delay. */
 gboolean
 cs_unfenced_is_waived (CsEngine *self, CsGroup *group, CsNode *node)
 {
@@ -66,7 +90,7 @@ cs_unfenced_get_takeover_us (CsEngine *self, CsGroup *group, CsNode *node)
   if (since_us == NULL)
     return G_MAXINT64;
   if (cs_unfenced_is_enough (self, group, node))
-    from_us = MAX (*since_us, cs_fencing_get_return (self, node->id));
+    from_us = MAX (MAX (*since_us, cs_fencing_get_return (self, node->id)), get_frozen_us (self, group, node));
   if (cs_unfenced_is_waived (self, group, node))
     from_us = MIN (from_us, get_waived_us (self, node, *since_us));
   return from_us;

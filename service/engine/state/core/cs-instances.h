@@ -61,8 +61,6 @@ typedef struct
   gint64 stop_until_us;   /* its stop waits for a primary until then; 0: it does not wait */
   guint64 told;           /* fingerprint of the lists that its monitor has */
   gint64 upgrade_at_us;   /* it then asks for its restart after an upgrade; 0: it cannot yet */
-  gint64 frozen_us;       /* steady time at which its monitor was told to freeze it; 0: it is not frozen */
-  guint64 frozen_token;   /* the ownership token of its primary role at that time */
   guint64 restarted;
   guint64 restart_due;   /* revision of a request to restart; 0: none */
   guint64 restart_count; /* times_online when its turn came */

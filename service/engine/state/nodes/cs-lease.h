@@ -13,11 +13,11 @@ typedef struct _CsLease
   gint64 terminated_us; /* when its end had all resources terminated; 0: it did not */
   gboolean may_start;   /* this node has applied everything that the lease was granted for */
   gboolean is_start_awaited; /* a start waits for may_start */
-  gboolean is_thaw_awaited;  /* a frozen primary waits for a renewal */
   gboolean is_over;          /* it has ended, and the running resources have been dealt with */
   gboolean runs_on;          /* they were left running, because no other node can take them over */
   gboolean is_promising;     /* a change of LeasePromise has been submitted, and its outcome is not known */
   gboolean is_promise_sent;  /* its answer is awaited */
+  struct _CsFreeze *freeze;  /* the deadlines that it gives to the servers of primaries */
 } CsLease;
 
 [[nodiscard]] gboolean cs_lease_is_held (CsEngine *self);

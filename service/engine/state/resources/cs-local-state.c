@@ -4,6 +4,7 @@
 #include "cs-action.h"
 #include "cs-activity.h"
 #include "cs-engine-state.h"
+#include "cs-freeze-state.h"
 #include "cs-gossip.h"
 #include "cs-health-check.h"
 #include "cs-instances.h"
@@ -48,15 +49,11 @@ give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
   cs_probes_note_order (self, resource, kind);
 }
 
-/* A frozen instance is not stopped cleanly, because it would have to run for that. */
+/* A frozen server is not stopped cleanly, because it would have to run for that. */
 void
 cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
 {
-  CsInstanceRun *instance = cs_instances_is_local (self, resource) ? cs_instances_get_run (self, resource) : NULL;
-
-  if (instance != NULL && kind == CS_ORDER_ONLINE)
-    instance->frozen_us = 0;
-  if (instance != NULL && kind == CS_ORDER_OFFLINE && instance->frozen_us != 0)
+  if (kind == CS_ORDER_OFFLINE && cs_freeze_is_frozen (self, resource))
     kind = CS_ORDER_TERMINATE;
   give_order (self, resource, kind);
 }

@@ -7,6 +7,8 @@
 #include "cs-dictionary.h"
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
+#include "cs-freeze-promise.h"
+#include "cs-freeze-state.h"
 #include "cs-health-check.h"
 #include "cs-instances.h"
 #include "cs-last-online.h"
@@ -155,7 +157,7 @@ static void
 add_instance (CsEngine *self, CsResource *resource, GVariantBuilder *config)
 {
   cs_dictionary_add (config, "Clone", cs_clone_config_new (self, resource, NULL));
-  if (cs_instances_get_run (self, resource)->frozen_us != 0)
+  if (cs_freeze_is_ordered (self, resource))
     cs_dictionary_add (config, "Frozen", g_variant_new_boolean (TRUE));
   if (cs_doubt_accepts_role (self, resource))
     cs_dictionary_add (config, "AcceptRole", g_variant_new_boolean (TRUE));
@@ -216,6 +218,9 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     cs_dictionary_add (&config, "MayOverlap", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
     add_instance (self, resource, &config);
+  if (resource->group != NULL && resource->group->clone != NULL
+      && cs_freeze_is_server (cs_resource_get_definition (resource)))
+    cs_dictionary_add (&config, "ServedPaths", list_mount_points (resource->group->clone));
   if (cs_resource_has_trait (resource, CS_TRAIT_HAS_DEFINITION))
     add_brought_paths (self, resource, &config);
   add_declarations (self, resource, &config);

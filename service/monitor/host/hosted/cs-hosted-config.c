@@ -1,28 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
-
-#include "cluster-process-private.h"
 #include "cs-hosted-private.h"
-
-/* A process that is about to be killed must not run again. */
-static void
-set_frozen (CsHosted *self, gboolean is_frozen)
-{
-  ClusterResource *resource = self->instance.resource;
-
-  if (cs_hosted_is_stopped (self))
-    self->config.is_frozen = FALSE;
-  else if (is_frozen != self->config.is_frozen && !self->termination.is_active)
-    {
-      self->config.is_frozen = is_frozen;
-      cluster_process_tree_set_frozen (resource, is_frozen);
-      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s",
-                            is_frozen ? _ ("Frozen, because this node is isolated and another node may take over")
-                                      : _ ("No longer frozen"));
-    }
-}
 
 static guint
 get_number (GVariantDict *config, const char *key, guint of_type, guint fallback)
@@ -123,7 +102,9 @@ cs_hosted_read_config (CsHosted *self)
   gboolean was_maintained = self->config.is_maintained;
   gboolean is_maintained = FALSE;
 
-  set_frozen (self, g_variant_dict_contains (&config, "Frozen"));
+  self->config.is_server = g_variant_dict_contains (&config, "ServedPaths");
+  if (self->config.is_server)
+    cs_hosted_wake_at (self, g_get_monotonic_time ());
   g_variant_dict_lookup (&config, "Maintenance", "b", &is_maintained);
   cluster_resource_set_clone (resource, clone);
   cs_checkpoints_configure (self->instance.checkpoints, self->config.values);

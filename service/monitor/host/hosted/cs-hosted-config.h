@@ -15,7 +15,7 @@ typedef struct
   guint looks_alive_ms;
   guint is_alive_ms;
   gboolean is_maintained;
-  gboolean is_frozen;
+  gboolean is_server; /* it can get a deadline at which it is frozen */
 } CsHostedConfig;
 
 const char *cs_hosted_get_text (GVariant *config, const char *key);

@@ -5,6 +5,7 @@
 #include "cs-hosted-checks.h"
 #include "cs-hosted-config.h"
 #include "cs-hosted-events.h"
+#include "cs-hosted-freeze.h"
 #include "cs-hosted-migration.h"
 #include "cs-hosted-orders.h"
 #include "cs-hosted-role.h"
@@ -38,6 +39,8 @@ struct _CsHosted
   CsHostedWatch watch;
   /* Written by cs-hosted-terminate.c */
   CsHostedTermination termination;
+  /* Written by cs-hosted-freeze.c */
+  CsHostedFreeze freeze;
   /* Written by cs-hosted-role.c */
   CsHostedRole role;
   /* Written by cs-hosted-migration.c */

@@ -254,14 +254,6 @@ tick_pending (CsHosted *self,
   return self->watch.is_checkpoint_due ? MIN (self->watch.pending_deadline, self->watch.checkpoint_told + CHECKPOINT_US) : self->watch.pending_deadline;
 }
 
-/* A new clusterd does not know under which role the resource was frozen, so its first update would thaw it. */
-void
-cs_hosted_end_if_frozen (CsHosted *self)
-{
-  if (self->config.is_frozen)
-    cs_hosted_abandon (self, _("terminated because the cluster service restarted while it was frozen"));
-}
-
 /**
  * cs_hosted_repeat:
  * @self: a resource
@@ -303,13 +295,14 @@ tick_cb (gpointer user_data,
 {
   CsHosted *self = user_data;
 
+  cs_hosted_wake_at (self, cs_hosted_tick_freeze (self, now));
   cs_hosted_wake_at (self, cs_hosted_tick_role (self, now));
   cs_hosted_wake_at (self, cs_hosted_tick_migration (self, now));
   if (self->termination.is_active)
     cs_hosted_wake_at (self, cs_hosted_tick_terminate (self, now));
   else if (self->watch.pending_deadline != 0)
     cs_hosted_wake_at (self, tick_pending (self, now));
-  else
+  else if (!self->freeze.is_frozen)
     tick_checks (self, now);
 }
 

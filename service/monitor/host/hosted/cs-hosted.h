@@ -72,7 +72,6 @@ void        cs_hosted_control (CsHosted                    *self,
                                CsControlFunc                answer,
                                gpointer                     user_data);
 void        cs_hosted_repeat  (CsHosted                    *self);
-void        cs_hosted_end_if_frozen (CsHosted *self);
 void        cs_hosted_abandon (CsHosted                    *self,
                                const char                  *why);
 GVariant   *cs_hosted_to_held (CsHosted                    *self);

@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "config.h"
+
+#include <signal.h>
+#include <stdlib.h>
+
+#include "cluster-proc-mounts.h"
+#include "cluster-process-cgroup.h"
+#include "cluster-process-private.h"
+
+/* Finds the processes that serve for a resource outside its process tree. Nothing here waits for another process or for
+ * a disk, so a monitor can freeze them in time. */
+
+/* Resource ID -> the names of its systemd units */
+static GHashTable *units;
+static GMutex units_lock;
+
+static void
+signal_all (const GArray *pids, int signal_number)
+{
+  for (guint i = 0; i < pids->len; i++)
+    kill (g_array_index (pids, pid_t, i), signal_number);
+}
+
+static char **
+dup_units (ClusterResource *resource)
+{
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&units_lock);
+
+  return units != NULL ? g_strdupv (g_hash_table_lookup (units, cluster_resource_get_id (resource))) : NULL;
+}
+
+static struct libmnt_fs *
+find_mount (const GPtrArray *mounts, const char *target)
+{
+  for (guint i = mounts->len; i-- > 0;)
+    if (mnt_fs_streq_target (mounts->pdata[i], target))
+      return mounts->pdata[i];
+  return NULL;
+}
+
+/* Whether the process with @mounts has a root of its own, and a file system that the @host has at one of @paths. */
+static gboolean
+is_container_on (const GPtrArray *mounts, const GPtrArray *host, const char *const *paths)
+{
+  struct libmnt_fs *root = find_mount (mounts, "/"), *host_root = find_mount (host, "/");
+
+  if (root == NULL || host_root == NULL
+      || (mnt_fs_get_devno (root) == mnt_fs_get_devno (host_root)
+          && g_strcmp0 (mnt_fs_get_root (root), mnt_fs_get_root (host_root)) == 0))
+    return FALSE;
+  for (guint i = 0; paths[i] != NULL; i++)
+    {
+      struct libmnt_fs *served = find_mount (host, paths[i]);
+
+      for (guint j = 0; served != NULL && j < mounts->len; j++)
+        if (mnt_fs_get_devno (mounts->pdata[j]) == mnt_fs_get_devno (served))
+          return TRUE;
+    }
+  return FALSE;
+}
+
+/* Makes the systemd units with these @names (nullable) the servers of @resource, in place of earlier ones. */
+void
+cluster_process_set_units (ClusterResource *resource, const char *const *names)
+{
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&units_lock);
+
+  if (units == NULL)
+    units = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_strfreev);
+  if (names != NULL)
+    g_hash_table_insert (units, g_strdup (cluster_resource_get_id (resource)), g_strdupv ((char **) names));
+  else
+    g_hash_table_remove (units, cluster_resource_get_id (resource));
+}
+
+/* Signals the process tree of @resource and its units. */
+void
+cluster_process_signal_servers (ClusterResource *resource, int signal_number)
+{
+  g_auto (GStrv) names = dup_units (resource);
+
+  /* The second round finds the children that were forked during the first. */
+  for (guint round = 0; round < 2; round++)
+    {
+      g_autoptr (GArray) pids = names != NULL ? cluster_process_cgroup_list_units ((const char *const *) names) : NULL;
+
+      cluster_process_tree_signal (resource, signal_number);
+      if (pids != NULL)
+        signal_all (pids, signal_number);
+    }
+}
+
+/* Signals the containers that have mounted a file system from @paths, whichever engine has started them. */
+void
+cluster_process_signal_containers (const char *const *paths, int signal_number)
+{
+  g_autoptr (GPtrArray) host = *paths != NULL ? cluster_proc_mounts_read ("/proc/self/mountinfo") : NULL;
+  g_autoptr (GDir) processes = host != NULL ? g_dir_open ("/proc", 0, NULL) : NULL;
+  g_autoptr (GHashTable) verdicts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  const char *pid;
+
+  while (processes != NULL && (pid = g_dir_read_name (processes)) != NULL)
+    {
+      g_autofree char *link = g_build_filename ("/proc", pid, "ns/mnt", NULL);
+      g_autofree char *name = g_ascii_isdigit (*pid) ? g_file_read_link (link, NULL) : NULL;
+
+      if (name != NULL && !g_hash_table_contains (verdicts, name))
+        {
+          g_autofree char *file = g_build_filename ("/proc", pid, "mountinfo", NULL);
+          g_autoptr (GPtrArray) mounts = cluster_proc_mounts_read (file);
+
+          /* A process that has exited or changed its root says nothing about the others. */
+          if (find_mount (mounts, "/") != NULL)
+            g_hash_table_insert (verdicts, g_strdup (name), GINT_TO_POINTER (is_container_on (mounts, host, paths)));
+        }
+      if (name != NULL && g_hash_table_lookup (verdicts, name) != NULL)
+        kill ((pid_t) strtol (pid, NULL, 10), signal_number);
+    }
+}
