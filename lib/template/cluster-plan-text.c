@@ -42,6 +42,7 @@ static const char *const formats[][2] = {
   { "last-pass", N_("Stop “%s” on %s for the last pass of the copy, and start it on the volume") },
   { "keep-originals", N_("Keep the original files as %s on %s") },
   { "durability", N_("%s (found on %s)") },
+  { "frozen", N_("Let “%s” fail over to %s without fencing. An isolated node freezes its servers first") },
   { "unfenced", N_("Let “%s” fail over to %s without fencing. No synced write is lost, but for some seconds an "
                    "isolated node can serve old data, accept writes that it does not sync, and contact other systems") },
 };

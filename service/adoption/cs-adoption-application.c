@@ -157,14 +157,30 @@ can_be_safe (CsAdoption *self, const Resource *resource)
                            : !g_hash_table_contains (type->traits, CS_TRAIT_HAS_DEFINITION);
 }
 
+/* A type that has the trait needs only `auto`. So does a server that can be frozen. */
+static void
+judge_safety (CsAdoption *self, const Resource *resource)
+{
+  const CsResourceType *type = cs_model_get_type_by_name (self->model, resource->type);
+  const char *setting = cs_adoption_get_text (resource->common, "SafeWithoutFencing");
+  gboolean has_trait =
+    type != NULL && type->traits != NULL && g_hash_table_contains (type->traits, CS_TRAIT_SAFE_WITHOUT_FENCING);
+  gboolean is_auto = g_str_equal (setting, "auto") || (has_trait && *setting == '\0');
+
+  self->volume.needs_fencing |= !can_be_safe (self, resource);
+  self->volume.may_overlap |= !has_trait && g_str_equal (setting, "yes");
+  self->volume.is_unfenced &=
+    can_be_safe (self, resource)
+    && (g_str_equal (setting, "yes")
+        || (is_auto && (has_trait || cs_adoption_can_freeze (self, resource->type, resource->properties))));
+}
+
 static void
 read_resource (CsAdoption *self, const Resource *resource, GVariantDict *declarations)
 {
   static const char *const lists[] = { "ConfigurationPaths", "Packages", "Users" };
 
-  self->volume.needs_fencing |= !can_be_safe (self, resource);
-  self->volume.is_unfenced &=
-    can_be_safe (self, resource) && g_str_equal (cs_adoption_get_text (resource->common, "SafeWithoutFencing"), "yes");
+  judge_safety (self, resource);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     CS_EACH_TEXT (entry, self, resource->common, lists[i])
       if (!g_str_equal (lists[i], "Packages") || !g_str_has_prefix (*entry, "unit:"))

@@ -146,7 +146,12 @@ add_volume (CsAdoption *self, const char **words)
   g_variant_lookup (options, "second-node", "&s", &owners[0]);
   cs_adoption_set_volume (self, cs_adoption_name_numbered (self, "volume", 0),
                           cs_adoption_hold (self, g_variant_dict_end (&properties)), owners);
-  self->volume.is_unfenced = cs_adoption_get_flag (options, "harmless-copies");
+  self->volume.may_overlap = cs_adoption_get_flag (options, "harmless-copies");
+  self->volume.is_unfenced = TRUE;
+  for (guint i = 0; i < self->n_units && !self->volume.may_overlap; i++)
+    self->volume.is_unfenced &= cs_adoption_can_freeze (
+      self, CS_ADOPTION_UNIT_TYPE,
+      cs_adoption_hold (self, g_variant_new_parsed ("{'ServiceName': <%s>}", cs_adoption_get_unit (self, i))));
 }
 
 void

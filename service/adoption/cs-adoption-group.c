@@ -7,6 +7,7 @@
 #include "cs-adoption-private.h"
 #include "cs-chosen-check.h"
 #include "cs-drift.h"
+#include "cs-freeze-promise.h"
 #include "cs-level.h"
 
 /* Turns the findings into the arguments of Cluster.CreateApplication. */
@@ -129,6 +130,8 @@ build_properties (CsAdoption *self, guint unit)
     cs_adoption_append (self, &properties, "AcceptedDifferences", "", CS_FACT_ALL_DATA);
   if (cs_adoption_get_flag (options, "harmless-copies") || cs_adoption_get_flag (options, "clone"))
     g_variant_dict_insert (&properties, "SafeWithoutFencing", "s", "yes");
+  else if (self->volume.resource != NULL)
+    g_variant_dict_insert (&properties, "SafeWithoutFencing", "s", "auto");
   if (g_str_equal (cs_adoption_get_text (options, "check"), "none") && cs_level_is_reached (self->model, CS_LEVEL_7))
     g_variant_dict_insert (&properties, "HealthCheck", "s", CS_HEALTH_CHECK_NONE);
   if (self->addresses->len == 0)
@@ -248,4 +251,12 @@ cs_adoption_build_group (CsAdoption *self)
                                                        cs_adoption_name_numbered (self, "addresses", 0),
                                                        g_variant_builder_end (&followers)));
   return g_variant_new ("(s@a{sv}a(sssa{sv}a{sv}))", self->group, g_variant_dict_end (&properties), &resources);
+}
+
+/* Whether a server with these private @properties is safe on a volume with SafeWithoutFencing=auto. */
+gboolean
+cs_adoption_can_freeze (CsAdoption *self, const char *type, GVariant *properties)
+{
+  return cs_level_is_reached (self->model, CS_LEVEL_7)
+         && cs_freeze_is_possible (cs_model_get_type_by_name (self->model, type), properties);
 }

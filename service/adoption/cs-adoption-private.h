@@ -71,7 +71,8 @@ typedef struct
   guint port;             /* as the module foresees it; 0: unknown */
   gboolean is_kept;       /* it has the data of a deleted group already */
   gboolean is_unfenced;   /* the group fails over without fencing */
-  gboolean needs_fencing; /* it cannot opt in to that */
+  gboolean may_overlap;   /* and does not wait until the old servers are frozen */
+  gboolean needs_fencing; /* it cannot opt in to a failover without fencing */
 } CsAdoptionVolume;
 
 /* One call of Adopt, AdoptGuests, ListCandidates or CreateApplication. All that it points to lives as long as it does.
@@ -163,6 +164,7 @@ void cs_adoption_append (CsAdoption *self,
                          const char *name,
                          const char *prefix,
                          const char *entry);
+gboolean cs_adoption_can_freeze (CsAdoption *self, const char *type, GVariant *properties);
 const char *cs_adoption_get_unit (CsAdoption *self, guint unit);
 const char *cs_adoption_get_stem (CsAdoption *self, guint unit);
 const char *cs_adoption_name_service (CsAdoption *self, guint unit);

@@ -77,10 +77,10 @@ conclude (CsAdoption *self)
             "if two copies may run at once, add --harmless-copies"));
   for (guint i = 0; i < self->n_units; i++)
     g_variant_builder_add_value (&units, describe_unit (self, i));
-  self->findings =
-    cs_adoption_hold (self, g_variant_new_parsed ("{'group': <%s>, 'node': <%s>, 'units': %v, 'may-be-harmless': <%b>}",
-                                                  self->group, self->nodes[0].name, g_variant_builder_end (&units),
-                                                  lacks_fencing (self) && self->mounts->len == 0));
+  self->findings = cs_adoption_hold (
+    self, g_variant_new_parsed ("{'group': <%s>, 'node': <%s>, 'units': %v, 'may-be-harmless': <%b>}", self->group,
+                                self->nodes[0].name, g_variant_builder_end (&units),
+                                lacks_fencing (self) && self->mounts->len == 0 && !self->volume.is_unfenced));
   cs_adoption_queue_takeover (self);
   if (!cs_adoption_end_with_plan (self))
     cs_adoption_run_script (self);

@@ -350,7 +350,7 @@ judge_failover (CsAdoption *self)
   for (guint i = 0; i < self->n_nodes; i++)
     is_protected &= get_node (self, i) != NULL && get_node (self, i)->is_protected;
   if (self->volume.is_unfenced)
-    cs_adoption_add_step (self, "unfenced", self->group, 1);
+    cs_adoption_add_step (self, self->volume.may_overlap ? "unfenced" : "frozen", self->group, 1);
   if (is_protected)
     return;
   if (!cs_engine_survives_next (self->host.engine))

@@ -8,12 +8,45 @@
 
 /* Derives from the configuration which resources are frozen before a successor starts. */
 
+static gboolean
+can_freeze (const CsResource *resource)
+{
+  return cs_resource_has_trait (resource, CS_TRAIT_FREEZE_WHEN_ISOLATED)
+         && !cs_resource_has_trait (resource, CS_TRAIT_SERVES_IN_KERNEL);
+}
+
+/* Whether a monitor could freeze a resource of @type (nullable) with these private @properties. */
+gboolean
+cs_freeze_is_possible (CsResourceType *type, GVariant *properties)
+{
+  g_autoptr (GHashTable) values =
+    g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+  GVariantIter iter;
+  GVariant *value;
+  char *name;
+
+  g_variant_iter_init (&iter, properties);
+  while (g_variant_iter_next (&iter, "{sv}", &name, &value))
+    g_hash_table_insert (values, name, value);
+  return can_freeze (&(CsResource){ .type = type, .private_properties = values });
+}
+
+/* Whether a new resource of @group with these @common properties is a server on a volume, and gets `auto`. */
+gboolean
+cs_freeze_is_default (const CsGroup *group, const CsResourceType *type, GVariant *common)
+{
+  gboolean is_primary_only = FALSE;
+
+  g_variant_lookup (common, "PrimaryOnly", "b", &is_primary_only);
+  return is_primary_only && !g_variant_lookup (common, "SafeWithoutFencing", "&s", NULL) && cs_group_has_volume (group)
+         && type->traits != NULL && g_hash_table_contains (type->traits, CS_TRAIT_FREEZE_WHEN_ISOLATED);
+}
+
 /* Whether the resource serves clients as a part of its clone's primary, and its monitor can freeze it. */
 gboolean
 cs_freeze_is_server (CsResource *definition)
 {
-  return cs_resource_has_trait (definition, CS_TRAIT_FREEZE_WHEN_ISOLATED)
-         && !cs_resource_has_trait (definition, CS_TRAIT_SERVES_IN_KERNEL)
+  return can_freeze (definition)
          && (cs_resource_is_promotable (definition)
              || cs_properties_get_boolean (&definition->properties, CS_RESOURCE_PRIMARY_ONLY));
 }

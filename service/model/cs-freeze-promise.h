@@ -10,6 +10,8 @@ G_BEGIN_DECLS
 #define CS_FREEZE_PROMISE "FreezePromise"
 #define CS_FREEZE_PROMISE_TYPE "(uas)"
 
+gboolean cs_freeze_is_possible (CsResourceType *type, GVariant *properties);
+gboolean cs_freeze_is_default (const CsGroup *group, const CsResourceType *type, GVariant *common);
 gboolean cs_freeze_is_server (CsResource *definition);
 gboolean cs_freeze_makes_safe (CsResource *definition);
 gboolean cs_freeze_is_awaited (const CsGroup *clone);

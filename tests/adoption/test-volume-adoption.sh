@@ -13,7 +13,7 @@ for program in busybox curl; do
   command -v $program >/dev/null || { echo "needs $program"; exit 77; }
 done
 
-adopt=(adopt wiki --address=10.77.1.101 --data=replicated --size=1G --harmless-copies --yes)
+adopt=(adopt wiki --address=10.77.1.101 --data=replicated --size=1G --yes)
 is_quiet () { [[ ! $(on n1 cluster problems --json) =~ wiki ]]; }
 serves () { [ "$(on n3 curl --noproxy '*' -fsS -m 5 "http://$1:8001/")" = "$2" ]; }
 
@@ -79,7 +79,7 @@ check_undone
 step "the next attempt begins with a first copy again, and passes a drill"
 mv "$shared/fail-last-pass" "$shared/slow"
 process=$(process_of_service n1 wiki)
-says 0 'volume of 1G on n1, n2.*is online' "${adopt[@]}" &
+says 0 'volume of 1G on n1, n2.*freezes its servers first.*is online' "${adopt[@]}" &
 adoption=$!
 within 90 on n1 sh -c 'cluster problems | grep "being copied to its new volume"'
 [ "$(process_of_service n1 wiki)" = "$process" ] || wrong "the server was stopped before the first copy had ended"

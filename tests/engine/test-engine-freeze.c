@@ -166,19 +166,20 @@ START_TEST (nothing_else_is_frozen)
 }
 END_TEST
 
-/* Gives the group a volume, and the server "shop" with this SafeWithoutFencing. The primary is on n2. */
+/* Gives the group a volume, and the server "shop" with this SafeWithoutFencing or its default. The primary is on n2. */
 static void
 begin_volume (const char *setting)
 {
-  g_autofree char *arguments =
-    g_strdup_printf ("('shop', 'server', {'PrimaryOnly': <true>, 'SafeWithoutFencing': <'%s'>}, @a{sv} {})", setting);
+  g_autofree char *chosen =
+    setting != NULL ? g_strdup_printf (", 'SafeWithoutFencing': <'%s'>", setting) : g_strdup ("");
+  g_autofree char *arguments = g_strdup_printf ("('shop', 'server', {'PrimaryOnly': <true>%s}, @a{sv} {})", chosen);
 
   begin (TYPE (SAFE ", 'DirectoriesProperty': 'Directories'"));
   team_add_type (team, "{'Name': <'server'>, 'Module': <'/s.so'>, 'Traits': <{'FreezeWhenIsolated': 'true'}>}");
   ck_assert_fine (team_do (team, 1, "group:db", "CreateResource", g_variant_new_parsed (arguments), NULL));
   ck_assert_done (team_finish (1, "group:db", "Online", NULL));
   team_run (team, 1000);
-  team->single_server = g_str_equal (setting, "yes") ? NULL : "shop";
+  team->single_server = g_strcmp0 (setting, "yes") == 0 ? NULL : "shop";
 }
 
 static gboolean
@@ -200,7 +201,7 @@ START_TEST (a_successor_waits_until_the_servers_are_frozen)
 {
   for (guint fault = 0; fault < 3; fault++)
     {
-      begin_volume ("auto");
+      begin_volume (NULL);
       ck_assert_str_eq (get_protection (), "safe");
       if (fault == 1)
         team_freeze (team, 2, FALSE);
@@ -233,7 +234,7 @@ END_TEST
 
 START_TEST (a_stopped_service_freezes_nothing)
 {
-  begin_volume ("auto");
+  begin_volume (NULL);
   team->hears_machines = TRUE;
   team_stop_service (team, 2);
   team_run (team, 8000);
@@ -252,7 +253,7 @@ START_TEST (a_server_continues_after_a_crash_of_the_service)
 {
   guint64 run;
 
-  begin_volume ("auto");
+  begin_volume (NULL);
   run = team_monitor (team, 2, "shop")->run;
   team->hears_machines = TRUE;
   team_kill_service (team, 2);
@@ -276,7 +277,7 @@ upgrade_service (guint number)
 
 START_TEST (an_old_monitor_promises_nothing)
 {
-  begin_volume ("auto");
+  begin_volume (NULL);
   upgrade_service (2);
   ck_assert_str_eq (get_protection (), "none");
   team_disconnect (team, 2);
@@ -294,7 +295,7 @@ END_TEST
 
 START_TEST (old_nodes_keep_the_need_for_fencing)
 {
-  begin_volume ("auto");
+  begin_volume (NULL);
   cs_level_set (team->nodes[0].model, CS_LEVEL_OLDEST);
   ck_assert_str_eq (get_protection (), "none");
 }
@@ -303,7 +304,7 @@ END_TEST
 /* The node runs on without a lease, so the majority must not take over, even if it ends maintenance mode. */
 START_TEST (maintenance_mode_withdraws_the_promise)
 {
-  begin_volume ("auto");
+  begin_volume (NULL);
   ck_assert_fine (team_do (team, 1, "cluster", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
   team_run (team, 1000);
   isolate (2);

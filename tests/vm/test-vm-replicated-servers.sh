@@ -35,7 +35,7 @@ describe_letter () { on "$1" sh -c 'cd /home/ann; stat -c "%U %a %h %Y" letter; 
 move_mail ()
 {
   on n1 cluster adopt postfix.service dovecot.service --group=mail "--address=${addresses[mail]}" --data=replicated \
-    --size="${1:-64M}" --harmless-copies --yes
+    --size="${1:-64M}" --yes
 }
 store_mail ()
 {

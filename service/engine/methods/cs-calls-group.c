@@ -15,6 +15,7 @@
 #include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-freeze-promise.h"
 #include "cs-jobs.h"
 #include "cs-maintenance-state.h"
 #include "cs-method-handlers.h"
@@ -222,6 +223,8 @@ cs_method_group_create_resource (CsEngine  *self,
   change->summary = g_strdup_printf (_("Resource “%s” created in group “%s”"), name, cs_group_get_name (group));
   cs_engine_set (change, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (name));
   cs_calls_add_type (self, change, id, type_name, values);
+  if (cs_freeze_is_default (group, type, values))
+    cs_engine_set (change, CS_OBJECT_RESOURCE, id, "SafeWithoutFencing", g_variant_new_string ("auto"));
   cs_engine_set (change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (group->id));
   /* a newcomer to a group that is online waits until somebody asks for it, so that its dependencies can be made first */
   if (cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
