@@ -47,6 +47,7 @@ static const Row cluster_rows[] = {
   DESCRIPTION,
   SECRETS,
   { "ParallelMigrations", 0, ADMIN_ROAD_COMMON, GENERAL, N_("Parallel migrations"), N_("Number of live migrations that a node sends at a time") },
+  { "EncryptReplication", ADVANCED, ADMIN_ROAD_COMMON, GENERAL, N_("Encrypt replication"), N_("Replicated volumes and Redis use a WireGuard tunnel. Turn it off only on a private link") },
   { "Detection", 0, ADMIN_ROAD_COMMON, FENCING, N_("Failure detection"), N_("Faster detection shortens an outage, but a node that pauses briefly may be fenced"), NULL, N_("Fast|Normal|Relaxed|Cloud") },
   { "FencingPolicy", 0, ADMIN_ROAD_COMMON, FENCING, N_("Require fencing"), N_("Groups of a lost node fail over only after their resources are known to have stopped"), NULL, N_("Always|Unless a group opts out") },
   { "UnfencedTakeoverDelayMs", 0, ADMIN_ROAD_COMMON, FENCING, N_("Unfenced takeover delay"), N_("Time before groups that allow unfenced takeover fail over from a lost node") },

@@ -58,6 +58,8 @@
        N_("Action when a resource cannot be stopped: block its group or fence its node")) \
   ROW (CLUSTER_PARALLEL_MIGRATIONS, "ParallelMigrations", "u", "2", 1, 16, NULL, NULL, WRITABLE, 1, \
        N_("Number of live migrations that a node sends at a time")) \
+  ROW (CLUSTER_ENCRYPT_REPLICATION, "EncryptReplication", "b", "true", 0, 0, NULL, NULL, WRITABLE, 7, \
+       N_("Whether replicated volumes and Redis use a WireGuard tunnel; turn it off only on a private link")) \
   ROW (CLUSTER_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Configured cluster-wide attributes")) \
   ROW (CLUSTER_LAST_NODE_ID, "LastNodeId", "u", "0", 0, 0, NULL, NULL, HIDDEN, 1, \

@@ -51,6 +51,7 @@ module_sources = replica_election_sources + files(
   'redis-plan.c',
   'redis-review.c',
   'redis-server.c',
+  'redis-tunnel.c',
   'replica-ballot.c',
   'replica-control.c',
   'replica-custody.c',
@@ -85,4 +86,4 @@ module_sources = replica_election_sources + files(
   'upgrade-review.c',
 )
 replicated_database_sources = module_sources
-module_dependencies = [cluster_certificate_dep, cluster_node_lines_dep, cluster_text_dep, dependency('libpq')]
+module_dependencies = [cluster_certificate_dep, cluster_node_lines_dep, cluster_text_dep, cluster_tunnel_dep, dependency('libpq')]

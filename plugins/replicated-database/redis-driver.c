@@ -37,6 +37,21 @@ redis_init (ReplicaServer *server)
   server->user = self->layout->name;
 }
 
+static gboolean
+redis_open_network (ReplicaServer *server, gboolean is_new, GError **error)
+{
+  return redis_tunnel_open (&((RedisServer *) server)->tunnel, server, is_new, error);
+}
+
+static void
+redis_close_network (ReplicaServer *server)
+{
+  ClusterTunnel *tunnel = ((RedisServer *) server)->tunnel.tunnel;
+
+  if (tunnel != NULL)
+    cluster_tunnel_leave (tunnel);
+}
+
 static void
 redis_disconnect (ReplicaServer *server)
 {
@@ -48,6 +63,7 @@ redis_clear (ReplicaServer *server)
 {
   RedisServer *self = (RedisServer *) server;
 
+  redis_tunnel_clear (&self->tunnel);
   g_free (self->password);
   g_free (self->client_password);
   g_free (self->copies);
@@ -63,9 +79,13 @@ redis_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
   g_autofree char *password = cluster_resource_dup_string (server->resource, "ReplicationPassword");
   g_autofree char *rule = g_strconcat (">", password, NULL);
   g_autoptr (GPtrArray) places = redis_data_list_places (server);
+  gboolean was_encrypted = self->tunnel.is_required;
 
   replica_storage_report_space (server, places);
   redis_access_watch (self);
+  redis_tunnel_update (&self->tunnel, server);
+  if (self->tunnel.is_required != was_encrypted)
+    redis_disconnect (server);
   site_confinement_update (server);
   if (is_primary && !redis_data_enable_log (server, error))
     return FALSE;
@@ -196,7 +216,8 @@ static gboolean
 redis_follow (ReplicaServer *server, const char *node, GError **error)
 {
   RedisServer *self = (RedisServer *) server;
-  g_autofree char *address = node != NULL ? replica_server_dup_address (server, node, error) : g_strdup (REDIS_NOBODY);
+  g_autofree char *address =
+    node != NULL ? redis_tunnel_dup_address (&self->tunnel, server, node, error) : g_strdup (REDIS_NOBODY);
   g_autofree char *port = node != NULL ? g_strdup_printf ("%u", server->port) : g_strdup (REDIS_NOBODY_PORT);
   g_autofree char *info = address != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error) : NULL;
 
@@ -329,6 +350,8 @@ const ReplicaDriver redis_driver = {
   .stop_signal = SIGTERM,
   .init = redis_init,
   .locate = redis_server_locate,
+  .open_network = redis_open_network,
+  .close_network = redis_close_network,
   .disconnect = redis_disconnect,
   .clear = redis_clear,
   .examine = redis_data_examine,

@@ -11,6 +11,7 @@
 #include "site-file.h"
 #include "site-network.h"
 #include "site-units.h"
+#include "tunnel-rules.h"
 
 /* In the data directory, for a server that the distribution's service cannot run. */
 #define OWN_FILE "handed-back.conf"
@@ -179,6 +180,9 @@ describe (const Job *job, const SiteHandBack *order, const char *info)
     site_notes_add (order->notes->warnings, "%s", _ ("The server has no primary, and stays read-only."));
   else if (!order->is_primary)
     site_notes_add (order->notes->notes, _ ("The server stays a replica of %s."), host);
+  if (redis_tunnel_is_used (&job->server->tunnel))
+    site_notes_add (order->notes->notes, _ ("Replication stays encrypted. At boot, wg-quick@%s starts the tunnel."),
+                    TUNNEL_INTERFACE);
   if (has_service (job))
     site_notes_add (order->notes->notes, _ ("The settings are appended to %s."), job->files[0]);
   else
@@ -194,6 +198,8 @@ release (Job *job, const SiteHandBack *order, const char *info, GError **error)
   RedisServer *self = job->server;
   const char *copies = order->is_primary && replica_server_has_mode (&self->base, "strict") ? self->copies : "0";
 
+  if (redis_tunnel_is_used (&self->tunnel) && !redis_tunnel_hand_back (&self->tunnel, &self->base, error))
+    return FALSE;
   collect_settings (job, info);
   g_string_append_printf (job->settings, "min-replicas-to-write %s\n", copies);
   if (!redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "min-replicas-to-write", copies), error))

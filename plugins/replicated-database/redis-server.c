@@ -23,7 +23,7 @@ connect_to (RedisServer *self, const char *node, GCancellable *cancellable, GErr
 {
   guint timeout_s = (node != NULL ? REPLICA_PEER_TIMEOUT_MS : REPLICA_LOCAL_TIMEOUT_MS) / 1000;
   g_autofree char *address =
-    node != NULL ? replica_server_dup_address (&self->base, node, error) : g_strdup ("127.0.0.1");
+    node != NULL ? redis_tunnel_dup_address (&self->tunnel, &self->base, node, error) : g_strdup ("127.0.0.1");
   g_autoptr (RedisLink) link =
     address != NULL ? redis_link_open (address, self->base.port, timeout_s, cancellable, error) : NULL;
   g_autofree char *reply =
@@ -128,6 +128,7 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
   bound = redis_config_list_bound (site);
   g_strfreev (server->served);
   server->served = site_network_resolve ((const char *const *) bound);
+  redis_tunnel_update (&self->tunnel, server);
   self->access_checked_at = 0;
   make_socket_directory (self);
   /* Without a file, CONFIG REWRITE fails instead of saving changes that the next start would drop. */

@@ -5,6 +5,7 @@
 
 #include "redis-config.h"
 #include "redis-link.h"
+#include "redis-tunnel.h"
 
 /* In the run directory: the site's lines that the server uses. */
 #define REDIS_LOADED_FILE "loaded.conf"
@@ -22,6 +23,7 @@ typedef struct
   char *copies;      /* the value of min-replicas-to-write */
   gint64 blocked_at; /* when the outage was first seen */
   GHashTable *links; /* node name, or "" for this node -> RedisLink */
+  RedisTunnel tunnel;
 } RedisServer;
 
 /* @node is NULL for the local server. */

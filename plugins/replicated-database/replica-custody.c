@@ -204,6 +204,8 @@ replica_custody_release (ReplicaCustody *self, GError **error)
     return FALSE;
   g_atomic_int_set (&self->is_taken, FALSE);
   drop_locks (self);
+  if (self->server->driver->close_network != NULL)
+    self->server->driver->close_network (self->server);
   return TRUE;
 }
 

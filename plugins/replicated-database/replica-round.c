@@ -73,6 +73,7 @@ look_at_data (ReplicaInstance *self, GError **error)
   gboolean is_upgraded;
 
   if (!replica_upgrade_locate (self, &is_upgraded, error)
+      || (server->driver->open_network != NULL && !server->driver->open_network (server, self->record == NULL, error))
       || !replica_custody_reserve (self->custody, self->record, error) || !replica_takeover_check_vacant (self, error)
       || !publish_contest (self, &server->marker, error) || !replica_custody_take (self->custody, error))
     return FALSE;

@@ -107,6 +107,10 @@ struct _ReplicaDriver
   char *(*prepare_upgrade) (ReplicaServer *server, GError **error);
   /* Finds the installation and checks its settings, without changing anything. Sets directory, port and unit. */
   gboolean (*locate) (ReplicaServer *server, GError **error);
+  /* Prepares the way to the other nodes, after locate and before anything changes. May be NULL. */
+  gboolean (*open_network) (ReplicaServer *server, gboolean is_new, GError **error);
+  /* Undoes that when the server has stopped. May be NULL. */
+  void (*close_network) (ReplicaServer *server);
   /* Closes all connections. */
   void (*disconnect) (ReplicaServer *server);
   void (*clear) (ReplicaServer *server);

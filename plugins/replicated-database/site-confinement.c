@@ -18,6 +18,7 @@
 #include "site-network.h"
 #include "site-sandbox.h"
 #include "site-units.h"
+#include "tunnel-rules.h"
 
 #define SHOW_LIMIT_MS 300000
 #define UNIT_DIRECTORY "/run/systemd/system/"
@@ -165,7 +166,7 @@ format_unit (ReplicaServer *server, const ClusterProcessOptions *options, const 
     g_string_append_printf (text, "\nReadWritePaths=\"%s\"", directory->str);
   g_string_append_c (text, '\n');
   if (strstr (server->restrictions, "IPAddressDeny=") != NULL)
-    g_string_append (text, "IPAddressAllow=127.0.0.1\n");
+    g_string_append (text, "IPAddressAllow=127.0.0.1\nIPAddressAllow=" TUNNEL_SUBNET "\n");
   append_nodes (server, text);
   g_string_append_printf (text,
                           OWNER_MARK "KillSignal=SIGKILL\nSuccessExitStatus=SIGKILL\nTimeoutStopSec=10\n[Unit]\n"

@@ -225,7 +225,8 @@ note_applied_change (CsEngine *self, const CsAppliedChange *change, GHashTable *
   if (g_str_has_prefix (change->key, CS_LAST_RAN_FOLDER) && cs_model_get_group (self->model, parts[2]) != NULL)
     cs_model_touch (self->model, CS_OBJECT_GROUP, parts[2]);
   cs_attribute_watch_applied (self, change);
-  if (g_str_equal (change->key, "/cluster/OnStopFailure") || g_str_equal (change->key, "/cluster/ParallelMigrations"))
+  if (g_str_equal (change->key, "/cluster/OnStopFailure") || g_str_equal (change->key, "/cluster/ParallelMigrations")
+      || g_str_equal (change->key, "/cluster/EncryptReplication"))
     cs_engine_mark_all (self);
   if (g_strv_length (parts) < 4)
     return;

@@ -90,7 +90,8 @@ cs_order_kind_is_migration (CsOrderKind kind)
  *
  * `Clone` has MaxInstances u, MaxPrimaries u (0: the clone has no primary role), Notify b (true if absent), Addresses a{ss} (node name to its first cluster address),
  * AllAddresses a{sas} (to all of them, beginning with the one to use now), VirtualAddresses a(su) (the address and PrefixLength, or 0, of each
- * virtual IP address of the clone, and of the groups of addresses that run with it), and lists of node
+ * virtual IP address of the clone, and of the groups of addresses that run with it), TunnelIds a{su} (the ID of each node; only while replication is to be
+ * encrypted), and lists of node
  * names, each `as` and empty if absent: Nodes (may run an instance), Active (run one), Primaries, and the current transition in Starting, Stopping,
  * Promoting and Demoting. Active and Primaries describe the state before that transition, also in a `post` notification. The module sees the latest
  * `Clone` that any order carried. Name and Group are the names that the user gave.

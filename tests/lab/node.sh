@@ -38,7 +38,19 @@ furnish ()
   rm -f "$root"/root/.{bashrc,bash_profile,bash_login,profile}
   use_distribution_libraries "$root"
   let_in "$root"
+  mock_wireguard "$root"
   add_trees "$root"
+}
+
+mock_wireguard ()
+{
+  local directory=/usr/local/lib/lab drop_ins=$1/etc/systemd/system/cluster-resource-monitor@.service.d program
+
+  for program in ip modprobe; do
+    install -D "$here/mock-wireguard.sh" "$1$directory/$program"
+  done
+  mkdir -p "$drop_ins"
+  printf '[Service]\nEnvironment=PATH=%s:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin\n' $directory >"$drop_ins/wireguard.conf"
 }
 
 # use_distribution_libraries ROOT: the host may prefer other libraries, such as those of a newer compiler. A real node

@@ -43,7 +43,7 @@ foreach module : modules
   if module.name() == 'replicated-database'
     test('replica-storage', executable('test-replica-storage', 'test-replica-storage.c', objects: module.extract_all_objects(recursive: false),
       include_directories: [root_inc, include_directories('../../plugins/replicated-database')],
-      dependencies: [cluster_certificate_dep, cluster_node_lines_dep, cluster_resource_dep, cluster_text_dep, dependency('libpq'), check_dep]), suite: 'plugins', env: test_env)
+      dependencies: [cluster_certificate_dep, cluster_node_lines_dep, cluster_resource_dep, cluster_text_dep, cluster_tunnel_dep, dependency('libpq'), check_dep]), suite: 'plugins', env: test_env)
   endif
 endforeach
 
@@ -127,6 +127,8 @@ endforeach
 
 test('file-system-durability', executable('test-file-system-durability', 'test-file-system-durability.c', 'mount-fixture.c',
   include_directories: root_inc, dependencies: module_host_dep), suite: ['plugins', 'tier2'], env: type_env, depends: modules, timeout: 300)
+test('tunnel', executable('test-tunnel', 'test-tunnel.c', include_directories: root_inc, dependencies: [cluster_tunnel_dep, check_dep]),
+  suite: 'plugins', env: test_env)
 test('volume-port', executable('test-volume-port', 'test-volume-port.c', include_directories: root_inc,
   dependencies: [module_host_dep, volume_storage_dep]), suite: 'plugins', env: test_env)
 test('volume-pool-file', executable('test-volume-pool-file', 'test-volume-pool-file.c', 'mount-fixture.c', include_directories: root_inc,

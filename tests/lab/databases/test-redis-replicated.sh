@@ -27,6 +27,11 @@ names_set_aside () { [[ "$(on "$1" cluster problems)" == *":$1:set-aside"* ]]; }
 names_no_set_aside () { ! names_set_aside "$1"; }
 has_key () { [ "$(on "$1" env REDISCLI_AUTH="$password" redis-cli EXISTS "$2")" = 1 ]; }
 
+follows_at () { [[ "$(on "$1" env REDISCLI_AUTH="$password" redis-cli INFO replication)" == *"master_host:$2"*link_status:up* ]]; }
+has_problem () { [[ "$(on n1 cluster problems)" == *"$1"* ]]; }
+has_no_tunnel () { ! on "$1" ip link show cluster-wg; }
+close_port () { on "$1" nft 'table inet site { chain input { type filter hook input priority 0; udp dport 5414 drop; }; }'; }
+
 # write_numbers REPLICAS: logs each number that so many replicas have confirmed
 write_numbers ()
 {
@@ -78,6 +83,19 @@ done
 [[ "$(as_client redis-cli -h "$address" GET existing)" == NOAUTH* ]] || wrong "a client without the password was served"
 [[ "$(on n1 cluster status; on n1 cluster config export)" != *[,=]\ ?(\')synchronous* ]] || wrong "Redis is called synchronous"
 [[ "$(on n1 cluster config export)" != *"b\\"* ]] || wrong "the export shows the password"
+
+step "replication is encrypted unless the user turns that off, and changes over when the port is open"
+within 30 follows_at n1 169.254.212.2
+on n1 cluster cluster set EncryptReplication=no
+within 30 follows_at n1 10.77.1.2
+within 30 has_no_tunnel n3
+close_port n3
+on n1 cluster cluster set EncryptReplication=yes
+within 60 has_problem "not encrypted yet: the tunnel for replication cannot reach n3"
+follows_at n3 10.77.1.2 || wrong "a closed port has interrupted replication"
+on n3 nft delete table inet site
+within 60 follows_at n3 169.254.212.2
+within 30 follows_at n1 169.254.212.2
 
 step "switchovers lose no write, also without WAIT"
 : >"$rows"

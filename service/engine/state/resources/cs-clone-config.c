@@ -7,6 +7,7 @@
 #include "cs-group-links.h"
 #include "cs-harmless.h"
 #include "cs-instances.h"
+#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-rules.h"
@@ -159,6 +160,28 @@ list_all_addresses (CsEngine *self, CsResource *resource)
   return g_variant_builder_end (&addresses);
 }
 
+static gboolean
+is_encrypted (CsEngine *self)
+{
+  return cs_level_is_reached (self->model, CS_LEVEL_7)
+         && cs_properties_get_boolean (cs_model_get_cluster (self->model), CS_CLUSTER_ENCRYPT_REPLICATION);
+}
+
+static GVariant *
+list_ids (CsEngine *self, const CsGroup *clone)
+{
+  GVariantBuilder ids;
+
+  g_variant_builder_init (&ids, G_VARIANT_TYPE ("a{su}"));
+  for (guint i = 0; i < clone->instances->len; i++)
+    {
+      const char *id = ((CsGroup *) clone->instances->pdata[i])->node;
+
+      g_variant_builder_add (&ids, "{su}", get_node_name (self, id), (guint) g_ascii_strtoull (id, NULL, 10));
+    }
+  return g_variant_builder_end (&ids);
+}
+
 static void
 add_virtual_addresses (const CsGroup *group, GVariantBuilder *addresses)
 {
@@ -252,6 +275,8 @@ cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
   cs_dictionary_add (&config, "AllAddresses", list_all_addresses (self, resource));
   cs_dictionary_add (&config, "VirtualAddresses", list_virtual_addresses (self, resource->group->clone));
   cs_dictionary_add (&config, "DetectionMs", g_variant_new_uint32 (self->presence->membership->detection_ms));
+  if (is_encrypted (self))
+    cs_dictionary_add (&config, "TunnelIds", list_ids (self, clone));
   cs_dictionary_add_all (&config, lists);
   return g_variant_builder_end (&config);
 }
@@ -265,7 +290,7 @@ cs_clone_config_get_fingerprint (CsEngine *self, CsResource *resource)
   g_autoptr (GVariant) virtual = g_variant_ref_sink (list_virtual_addresses (self, resource->group->clone));
   g_autoptr (GBytes) bytes = g_variant_get_data_as_bytes (virtual);
 
-  print = print * 31 + g_bytes_hash (bytes);
+  print = (print * 31 + g_bytes_hash (bytes)) * 2 + is_encrypted (self);
   for (guint i = 0; i < clone->instances->len; i++)
     {
       CsGroup *instance = clone->instances->pdata[i];
