@@ -35,7 +35,7 @@ static const char *const formats[][2] = {
   { "adopt-offline", N_("Take over %s on %s, and leave it off") },
   { "move", N_("Move group “%s” to %s") },
   { "add-address", N_("Add the address %s on %s") },
-  { "create-volume", N_("Create a replicated volume of %s on %s; its traffic is not encrypted") },
+  { "create-volume", N_("Create a replicated volume of %s on %s") },
   { "reserve", N_("%s (on %s)") },
   { "open-volume", N_("Use the data of the kept volume “%s” on %s; nothing is copied") },
   { "import", N_("Copy %s from %s to the volume, while the application keeps running") },

@@ -175,12 +175,12 @@ cluster_volume_list_replacement_calls (const ClusterVolumeSource *source,
   return calls;
 }
 
-/* The check of a node gets the owners of the data and the sector size that the call before it has reported.
+/* The check of a node gets the address, the owners of the data and the sector size from the call before it.
  * @previous_output is nullable. Returns a floating a{sv}. */
 GVariant *
 cluster_volume_complete_input (GVariant *input, GVariant *previous_output)
 {
-  static const char *const keys[] = { "owners", "sector-bytes" };
+  static const char *const keys[] = { "address", "owners", "sector-bytes" };
   g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (input);
 
   for (gsize i = 0; previous_output != NULL && i < G_N_ELEMENTS (keys); i++)

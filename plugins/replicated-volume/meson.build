@@ -24,4 +24,4 @@ module_sources = volume_loop_sources + files(
   'volume-notes.c',
   'volume-programs.c',
 )
-module_dependencies = [volume_storage_dep, cluster_text_dep, nl_dep]
+module_dependencies = [volume_storage_dep, cluster_text_dep, cluster_tunnel_dep, nl_dep]

@@ -12,7 +12,8 @@ typedef struct
   ClusterResource *resource;
   char *name;
   char **directories;
-  GCancellable *ending; /* from now on, frozen writes are abandoned */
+  GCancellable *ending;          /* from now on, frozen writes are abandoned */
+  struct _ClusterTunnel *tunnel; /* the keeper's; only rounds use it, and only before the end */
 
   /* Atomic */
   int is_serving; /* the cluster has promoted it */

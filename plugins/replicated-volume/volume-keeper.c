@@ -8,6 +8,7 @@
 #include "volume-chores.h"
 #include "volume-keeper.h"
 #include "volume-netlink.h"
+#include "volume-network.h"
 #include "volume-notes.h"
 #include "volume-round.h"
 #include "volume-tool.h"
@@ -100,6 +101,17 @@ run_chores (gpointer data)
   return NULL;
 }
 
+/* A device that outlives its monitor still needs the tunnel. */
+static void
+close_tunnel (VolumeInstance *instance)
+{
+  VOLUME_LOCK (instance);
+
+  if (!instance->view.state.exists || instance->is_handed_back)
+    volume_network_leave_tunnel (instance->tunnel, instance->name);
+  g_clear_pointer (&instance->tunnel, cluster_tunnel_free);
+}
+
 VolumeKeeper *
 volume_keeper_new (VolumeInstance *instance, GError **error)
 {
@@ -125,6 +137,8 @@ volume_keeper_start (VolumeKeeper *self)
 {
   if (self->rounds != NULL)
     return;
+  if (!g_cancellable_is_cancelled (self->instance->ending))
+    self->instance->tunnel = volume_network_open_tunnel (self->instance->resource, self->instance->name);
   self->rounds = g_thread_new ("volume-rounds", run_rounds, self);
   self->chores = g_thread_new ("volume-chores", run_chores, self);
 }
@@ -138,6 +152,7 @@ volume_keeper_free (VolumeKeeper *self)
   g_cancellable_cancel (self->instance->ending);
   eventfd_write (self->chore_fd, 1);
   g_clear_pointer (&self->chores, g_thread_join);
+  close_tunnel (self->instance);
   close (self->round_fd);
   close (self->chore_fd);
   volume_notes_unlock (self->lock_fd);

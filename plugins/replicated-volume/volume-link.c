@@ -13,7 +13,8 @@ connect_to_peer (VolumeInstance *self, VolumeConnection connection, GError **err
   g_autofree char *secret = NULL;
   gint64 now = g_get_monotonic_time ();
 
-  if (self->is_in_doubt || now < self->connect_at || !volume_rules_may_connect (&self->view))
+  if (self->is_in_doubt || now < self->connect_at || !volume_rules_may_connect (&self->view)
+      || !volume_network_is_usable (self->tunnel, &connection))
     return TRUE;
   connection.secret = secret = volume_network_dup_secret (self->resource, error);
   if (secret == NULL || !volume_drbd_connect (&self->drbd, &connection, error))
@@ -47,7 +48,7 @@ volume_link_tend (VolumeInstance *self, GError **error)
       self->detection_ms = connection.detection_ms;
       return volume_drbd_set_timeouts (&self->drbd, connection.detection_ms, error);
     }
-  address = volume_network_dup_address (self->resource, connection.address, NULL, error);
+  address = volume_network_dup_address (self->resource, self->tunnel, &connection, NULL, error);
   if (address == NULL || view->state.link != VOLUME_LINK_NONE || *connection.peer_address == '\0')
     return address != NULL;
   g_free (self->connection);

@@ -106,7 +106,8 @@ volume_member_report (VolumeInstance *self, VolumeRecord *next)
   VolumeSlot *slot = &next->slots[view->slot];
   /* A connection that works keeps its network, because a change would leave one current copy for a moment. */
   const char *peer = view->state.link < VOLUME_LINK_CONNECTED ? next->slots[1 - view->slot].node : NULL;
-  g_autofree char *address = volume_network_dup_address (self->resource, slot->address, peer, NULL);
+  const VolumeConnection known = { slot->address, next->slots[1 - view->slot].address };
+  g_autofree char *address = volume_network_dup_address (self->resource, self->tunnel, &known, peer, NULL);
 
   if (address != NULL)
     g_strlcpy (slot->address, address, VOLUME_WORD_SIZE);

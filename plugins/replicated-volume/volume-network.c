@@ -6,11 +6,14 @@
 
 #include "cluster-resource-private.h"
 #include "cluster-resource-state.h"
+#include "tunnel-device.h"
+#include "tunnel-rules.h"
 #include "volume-network.h"
 #include "volume-subnet.h"
 #include "volume-tool.h"
 
 #define DEFAULT_DETECTION_MS 2400
+#define TUNNEL_PREFIX "volume-"
 
 /* Returns this node's address in the network by which the cluster reaches @peer, unless that is the first one. */
 static char *
@@ -22,8 +25,8 @@ find_detour (ClusterResource *resource, const char *peer)
   return g_strcmp0 (addresses[0], first) != 0 ? volume_subnet_find_source (addresses[0]) : NULL;
 }
 
-char *
-volume_network_dup_address (ClusterResource *resource, const char *known, const char *peer, GError **error)
+static char *
+dup_plain_address (ClusterResource *resource, const char *known, const char *peer, GError **error)
 {
   const char *node = cluster_resource_get_node_name (resource);
   g_autofree char *network = cluster_resource_dup_string (resource, "Network");
@@ -40,6 +43,62 @@ volume_network_dup_address (ClusterResource *resource, const char *known, const 
   if (address == NULL)
     volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("This node has no cluster address. Set the property Network"));
   return address;
+}
+
+static char *
+dup_endpoint (ClusterResource *resource)
+{
+  g_autofree char *network = cluster_resource_dup_string (resource, "Network");
+
+  return *network != '\0' ? volume_subnet_find_address (network, NULL, NULL) : NULL;
+}
+
+ClusterTunnel *
+volume_network_open_tunnel (ClusterResource *resource, const char *name)
+{
+  g_autofree char *user = g_strconcat (TUNNEL_PREFIX, name, NULL);
+
+  return cluster_tunnel_new (resource, (ClusterTunnelOptions){ user, dup_endpoint });
+}
+
+void
+volume_network_leave_tunnel (ClusterTunnel *tunnel, const char *name)
+{
+  g_autofree char *user = g_strconcat (TUNNEL_PREFIX, name, NULL);
+
+  if (tunnel != NULL)
+    cluster_tunnel_leave (tunnel);
+  else
+    tunnel_device_leave (user);
+}
+
+/* The addresses in the record show whether the volume is new or has changed over. */
+char *
+volume_network_dup_address (ClusterResource *resource,
+                            ClusterTunnel *tunnel,
+                            const VolumeConnection *known,
+                            const char *peer,
+                            GError **error)
+{
+  gboolean is_required = tunnel_rules_is_required (known->address, known->peer_address);
+  char *address = dup_plain_address (resource, known->address, peer, error);
+
+  if (address == NULL || !cluster_tunnel_choose (tunnel, is_required))
+    return address;
+  g_free (address);
+  address = cluster_tunnel_dup_address (resource, cluster_resource_get_node_name (resource));
+  if (address == NULL)
+    volume_fail (error, CLUSTER_ERROR_NOT_READY, _ ("This node has no address in the tunnel"));
+  return address;
+}
+
+gboolean
+volume_network_is_usable (ClusterTunnel *tunnel, const VolumeConnection *connection)
+{
+  gboolean is_inside = tunnel_rules_is_address (connection->address);
+
+  return is_inside == tunnel_rules_is_address (connection->peer_address)
+         && is_inside == cluster_tunnel_choose (tunnel, FALSE) && (!is_inside || cluster_tunnel_is_up (tunnel));
 }
 
 char *

@@ -7,6 +7,7 @@
 #include "cs-adoption-private.h"
 #include "cs-adoption-source.h"
 #include "cs-attributes.h"
+#include "cs-level.h"
 #include "cs-traits.h"
 #include "cs-volumes.h"
 
@@ -224,6 +225,10 @@ check_node (CsAdoption *self, guint index, GVariant *peer)
   g_variant_dict_insert (&input, "is-kept", "b", self->volume.is_kept);
   g_variant_dict_insert (&input, "is-source", "b", peer != NULL && index == 0 && !self->volume.is_kept);
   g_variant_dict_insert (&input, "peer", "s", peer != NULL ? find_address (self, 1 - index, peer) : "");
+  g_variant_dict_insert (
+    &input, "is-encrypted", "b",
+    cs_level_is_reached (self->model, CS_LEVEL_7)
+      && cs_properties_get_boolean (cs_model_get_cluster (self->model), CS_CLUSTER_ENCRYPT_REPLICATION));
   g_variant_dict_insert_value (&input, "attributes", list_attributes (self));
   if (self->volume.port != 0)
     g_variant_dict_insert (&input, "port", "u", self->volume.port);

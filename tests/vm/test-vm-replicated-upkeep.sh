@@ -76,17 +76,19 @@ try_drain ()
   on "$secondary" rm /var/lib/mysql/ballast
 }
 
+tunnel_uses () { [[ $(on "$primary" wg show cluster-wg endpoints) == *"$1."* ]]; }
+
 # By default, replication shares the clients' cable. It must continue over the second network for the group to move.
 try_lan-cable ()
 {
   on n3 cluster resource set shop-volume Network=
-  within 120 volume_has '"address":"10.77.1.1".*"10.77.1.2"|"address":"10.77.1.2".*"10.77.1.1"'
+  within 120 tunnel_uses 10.77.1
   await_two_copies shop
   "$lab" cut "$primary" 0
   await_commits "$secondary"
   "$lab" heal "$primary" 0
   on n3 cluster resource set shop-volume Network=10.77.3.0/24
-  within 120 volume_has '"address":"10.77.3.[12]".*"10.77.3.[12]"'
+  within 240 tunnel_uses 10.77.3
 }
 
 # The disk fails while the application writes nothing.

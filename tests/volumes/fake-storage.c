@@ -129,9 +129,19 @@ volume_notes_set (const char *name, const char *key, const char *value, GError *
 }
 
 char *
-volume_network_dup_address (ClusterResource *resource, const char *known, const char *peer, GError **error)
+volume_network_dup_address (ClusterResource *resource,
+                            ClusterTunnel *tunnel,
+                            const VolumeConnection *known,
+                            const char *peer,
+                            GError **error)
 {
   return g_strdup (resource->name);
+}
+
+gboolean
+volume_network_is_usable (ClusterTunnel *tunnel, const VolumeConnection *connection)
+{
+  return TRUE;
 }
 
 guint

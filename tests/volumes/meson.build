@@ -7,7 +7,7 @@ endforeach
 simulate_volumes = executable('simulate-volumes', 'fake-drbd.c', 'fake-majority.c', 'fake-storage.c', 'simulate-volumes.c', 'volume-world.c',
   custom_target('volume-mutants', input: volume_loop_sources, output: volume_copies, depend_files: '../simulate/mutants.py',
     command: [python3, '-B', files('volume_mutants.py'), '@OUTDIR@', '@INPUT@']),
-  include_directories: [root_inc, include_directories('../../lib/resource', '../../plugins/replicated-volume',
+  include_directories: [root_inc, include_directories('../../lib/resource', '../../lib/tunnel', '../../plugins/replicated-volume',
     '../../plugins/replicated-volume/storage', '../simulate')],
   link_args: '-Wl,--wrap=g_get_monotonic_time',
   dependencies: [gio_dep, cluster_error_dep],

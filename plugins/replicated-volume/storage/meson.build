@@ -4,7 +4,7 @@ volume_storage_dep = declare_dependency(
     'volume-import.c', 'volume-lvm.c', 'volume-originals.c', 'volume-pool.c', 'volume-port.c', 'volume-preflight.c', 'volume-root.c', 'volume-subnet.c',
     'volume-survey.c', 'volume-tool.c', 'volume-users.c',
     'volume-pool-file.c', 'volume-space.c',
-    include_directories: root_inc, dependencies: [cluster_command_dep, cluster_mount_dep, cluster_text_dep, systemd_dep], gnu_symbol_visibility: 'hidden', pic: true),
+    include_directories: root_inc, dependencies: [cluster_command_dep, cluster_mount_dep, cluster_text_dep, cluster_tunnel_dep, systemd_dep], gnu_symbol_visibility: 'hidden', pic: true),
   include_directories: include_directories('.'),
   dependencies: [cluster_command_dep, cluster_mount_dep],
 )

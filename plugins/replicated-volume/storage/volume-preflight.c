@@ -132,21 +132,6 @@ check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDi
   g_variant_dict_insert_value (reply, "services", g_variant_builder_end (&services));
 }
 
-static void
-check_link (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
-{
-  const char *network = get_string (input, "Network"), *peer = get_string (input, "peer");
-  g_autoptr (GError) error = NULL;
-  g_autofree char *address = *network != '\0' ? volume_subnet_find_address (network, NULL, &error) : NULL;
-  guint32 port;
-
-  if (address != NULL)
-    g_variant_dict_insert (reply, "address", "s", address);
-  if (error == NULL && *peer != '\0' && g_variant_lookup (input, "port", "u", &port))
-    volume_subnet_check_port (peer, port, &error);
-  add_problem (problems, "", &error);
-}
-
 /* DRBD passes a direct write of 512 bytes on to a disk with larger sectors, which then fails. */
 static gboolean
 compare_sectors (GVariant *input, GVariantDict *reply, GError **error)
@@ -186,7 +171,8 @@ check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
   if (owners != NULL)
     volume_accounts_compare (owners, &error);
   add_problem (problems, "", &error);
-  check_link (input, problems, reply);
+  volume_subnet_check_link (input, reply, &error);
+  add_problem (problems, "", &error);
   return size;
 }
 

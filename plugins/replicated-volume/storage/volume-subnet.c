@@ -4,9 +4,11 @@
 #include <glib/gi18n-lib.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
-#include <string.h>
 #include <sys/socket.h>
 
+#include "tunnel-checks.h"
+#include "tunnel-device.h"
+#include "tunnel-rules.h"
 #include "volume-subnet.h"
 #include "volume-tool.h"
 
@@ -65,29 +67,33 @@ volume_subnet_find_source (const char *address)
                         : NULL;
 }
 
-/* The other node answers with a reset if nothing listens. A firewall is silent, or answers with ICMP. */
 gboolean
-volume_subnet_check_port (const char *address, guint port, GError **error)
+volume_subnet_check_link (GVariant *input, GVariantDict *reply, GError **error)
 {
-  g_autoptr (GSocketAddress) peer = g_inet_socket_address_new_from_string (address, port);
-  g_autoptr (GSocket) probe = NULL;
-  g_autoptr (GError) problem = NULL;
-  gboolean is_ipv6 = strchr (address, ':') != NULL;
+  const char *network = "", *peer = NULL;
+  g_autofree char *address = NULL;
+  gboolean is_encrypted;
+  guint32 port = 0;
 
-  if (peer == NULL)
-    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("'%.64s' is not an IP address"), address);
-  probe = g_socket_new (g_socket_address_get_family (peer), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, error);
-  if (probe == NULL
-      || !g_socket_set_option (probe, is_ipv6 ? IPPROTO_IPV6 : IPPROTO_IP, is_ipv6 ? IPV6_RECVERR : IP_RECVERR, 1,
-                               error))
+  g_variant_lookup (input, "Network", "&s", &network);
+  address = *network != '\0' ? volume_subnet_find_address (network, NULL, error) : tunnel_device_dup_endpoint ();
+  if (address != NULL)
+    g_variant_dict_insert (reply, "address", "s", address);
+  else if (*network != '\0')
     return FALSE;
-  g_socket_set_timeout (probe, CONNECT_TIMEOUT_S);
-  if (g_socket_connect (probe, peer, NULL, &problem)
-      || (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED)
-          && recvmsg (g_socket_get_fd (probe), &(struct msghdr){ 0 }, MSG_ERRQUEUE | MSG_DONTWAIT) < 0))
+  if (!g_variant_lookup (input, "peer", "&s", &peer))
     return TRUE;
-  return volume_fail (
-    error, CLUSTER_ERROR_FAILED,
-    _ ("cannot reach TCP port %u of %s, which replication needs; open it in the firewalls of both nodes"), port,
-    address);
+  /* A replacement has the peer's address from the record, and learns the one outside the tunnel from the peer. */
+  if (!g_variant_lookup (input, "is-encrypted", "b", &is_encrypted))
+    is_encrypted = tunnel_rules_is_address (peer);
+  if (tunnel_rules_is_address (peer) && !g_variant_lookup (input, "address", "&s", &peer))
+    peer = "";
+  if (is_encrypted)
+    return tunnel_checks_find_software (error) && (*peer == '\0' || tunnel_checks_reach_udp (peer, error));
+  return *peer == '\0' || !g_variant_lookup (input, "port", "u", &port)
+         || tunnel_checks_reach_tcp (peer, port, CONNECT_TIMEOUT_S, NULL)
+         || volume_fail (
+           error, CLUSTER_ERROR_FAILED,
+           _ ("cannot reach TCP port %u of %s, which replication needs; open it in the firewalls of both nodes"), port,
+           peer);
 }

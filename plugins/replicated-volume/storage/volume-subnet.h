@@ -9,7 +9,8 @@ G_BEGIN_DECLS
 char *volume_subnet_find_address (const char *network, const char *known, GError **error);
 /* Returns the address from which this node would send to @address, or NULL. Sends nothing. */
 char *volume_subnet_find_source (const char *address);
-/* Fails if a firewall blocks @port of the other node. Nothing needs to listen there. Takes up to 4 s. */
-gboolean volume_subnet_check_port (const char *address, guint port, GError **error);
+/* Fails if this node could not replicate with the `peer` in the @input of a check. Adds its `address` to @reply. Takes
+ * up to 4 s. */
+gboolean volume_subnet_check_link (GVariant *input, GVariantDict *reply, GError **error);
 
 G_END_DECLS
