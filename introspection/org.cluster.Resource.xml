@@ -729,7 +729,8 @@
         `inputs` (a{sv}), and `steps` (aa{sv}), the steps that led to the state. A recorded decision and a 0.1
         service give no `summary` or `details`. The sentences are in English, and libcluster translates them
         into the language of its caller. Since 0.4, `restates` (b) is present if the first sentence of `summary`
-        says only the state and the node
+        says only the state and the node. Since 0.6, `commands` (au) may give the places in `advice`, from 0, of the
+        hints that only give a `cluster` command
 
       Explains the current state of the resource, or a recorded decision.
     -->

@@ -5,7 +5,6 @@
 
 #include "admin-adoption.h"
 #include "cluster-adoption-text.h"
-#include "cluster-plain-advice.h"
 
 /* The call and the command of an adoption, and its plan in the words of the wizard. */
 
@@ -23,21 +22,39 @@ static const char *const controls[][2] = {
   { "--size", N_ ("Size, such as 20G (Optional)") },
 };
 
+/* Returns @text with @label in place of the first mention of @option. Translations keep the names of options. */
+char *
+admin_adoption_rename_option (const char *text, const char *option, const char *label)
+{
+  const char *start = strstr (text, option), *end = start != NULL ? start + strlen (option) : NULL;
+  int length;
+
+  if (start == NULL)
+    return g_strdup (text);
+  /* A placeholder can be translated, but Chinese and Japanese have no space after it. */
+  for (length = 0; *end == '=' && end[length + 1] != '\0';)
+    {
+      gunichar letter = g_utf8_get_char (end + length + 1);
+
+      if (g_unichar_iswide (letter) || !(g_unichar_isalnum (letter) || strchr ("_/:-", end[length + 1]) != NULL))
+        break;
+      length += g_unichar_to_utf8 (letter, NULL);
+    }
+  return g_strdup_printf ("%.*s“%s%s%.*s”%s", (int) (start - text), text, label, length > 0 ? ": " : "", length,
+                          end + (length > 0), end + (length > 0 ? length + 1 : 0));
+}
+
 static char *
 reword (const char *message)
 {
-  g_autoptr (GPtrArray) advised = cluster_plain_advice_list (message);
   GString *text = g_string_new (message);
 
   for (guint i = 0; i < G_N_ELEMENTS (controls); i++)
     {
-      g_autofree char *renamed = cluster_plain_advice_rename_option (text->str, controls[i][0], _ (controls[i][1]));
+      g_autofree char *renamed = admin_adoption_rename_option (text->str, controls[i][0], _ (controls[i][1]));
 
       g_string_assign (text, renamed);
     }
-  for (guint i = 0; i < advised->len; i++)
-    if (g_strcmp0 (((ClusterAdvice *) advised->pdata[i])->remedy.action, "set-pool") == 0)
-      g_string_append_printf (text, "\n    %s", _ ("Or go back to Settings, and name it under “Pools”."));
   return g_string_free (text, FALSE);
 }
 

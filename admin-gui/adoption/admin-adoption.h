@@ -13,6 +13,7 @@ void admin_adoption_add (AdminProcedure *procedure,
                          gboolean is_plan);
 GVariant *admin_adoption_get_plan (GPtrArray *replies);
 AdminOutlook *admin_adoption_describe (GVariant *plan, const char *option);
+char *admin_adoption_rename_option (const char *text, const char *option, const char *label);
 char *admin_adoption_dup_data (GVariant *plan);
 char **admin_adoption_split (const char *text);
 

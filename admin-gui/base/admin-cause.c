@@ -9,7 +9,6 @@
 #include "admin-sequence.h"
 #include "admin-state.h"
 #include "admin-value.h"
-#include "cluster-plain-advice.h"
 
 /* Why an object is in its state: the cause first, then the cluster's reaction. */
 
@@ -53,7 +52,7 @@ admin_cause_dup_reason (ClusterObject *object)
   gboolean is_external = FALSE;
 
   if (parts == NULL)
-    return reason != NULL ? cluster_plain_advice_remove (reason) : NULL;
+    return g_steal_pointer (&reason);
   g_variant_lookup (parts, "external", "b", &is_external);
   if (is_external || !g_variant_lookup (parts, "cause", "s", &cause))
     return g_steal_pointer (&reason);

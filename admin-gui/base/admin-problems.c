@@ -7,7 +7,6 @@
 #include "admin-cause.h"
 #include "admin-maintenance.h"
 #include "admin-problems.h"
-#include "cluster-plain-advice.h"
 
 /* The cluster's list of problems, as remarks. The service decides what a problem is. */
 
@@ -16,6 +15,16 @@ static gboolean
 is_derived (ClusterProblem *problem)
 {
   return cluster_problem_get_since_us (problem) == 0;
+}
+
+/* Whether the details of @problem are the Reason of @object, whose remedy the problem's buttons replace. */
+static gboolean
+has_buttons_for_reason (ClusterProblem *problem, ClusterObject *object)
+{
+  g_autoptr (GVariant) reason = cluster_object_get_value (object, "Reason");
+
+  return reason != NULL && g_variant_n_children (cluster_problem_get_remedies (problem)) > 0
+         && g_str_equal (g_variant_get_string (reason, NULL), cluster_problem_get_details (problem));
 }
 
 /* The object knows the reason and the end of its maintenance, and whether a drained node is safe to reboot. */
@@ -30,7 +39,8 @@ dup_details (ClusterProblem *problem, ClusterObject *object)
     details = admin_maintenance_describe (object);
   else if (is_derived (problem) || is_drained)
     details = admin_cause_dup (object);
-  else if (g_str_equal (kind, "group-down") && admin_state_of (object) == admin_state_find ("failed"))
+  else if (has_buttons_for_reason (problem, object)
+           || (g_str_equal (kind, "group-down") && admin_state_of (object) == admin_state_find ("failed")))
     details = admin_cause_dup_reason (object);
   return details != NULL ? details : g_strdup (cluster_problem_get_details (problem));
 }
@@ -63,10 +73,8 @@ describe (ClusterProblem *problem, ClusterObject *object, const char *cause)
 {
   g_autofree char *title = dup_summary (problem, object);
   g_autofree char *details = cut_cause (dup_details (problem, object), cause);
-  gboolean has_buttons = g_variant_n_children (cluster_problem_get_remedies (problem)) > 0;
-  g_autofree char *text = has_buttons ? cluster_plain_advice_remove (details) : g_strdup (details);
   const char *severity = cluster_problem_get_acknowledged (problem) ? "notice" : cluster_problem_get_severity (problem);
-  AdminRemark *remark = admin_remark_new (object, admin_state_find (severity), title, text);
+  AdminRemark *remark = admin_remark_new (object, admin_state_find (severity), title, details);
 
   admin_remark_set_problem (remark, problem);
   return remark;

@@ -7,7 +7,6 @@
 #include "admin-explanation.h"
 #include "admin-moment.h"
 #include "admin-value.h"
-#include "cluster-plain-advice.h"
 
 /**
  * AdminExplanation:
@@ -81,20 +80,6 @@ show_sentences (AdminExplanation *self,
   gtk_label_set_markup (GTK_LABEL (self->text), markup->str);
 }
 
-static char *
-join_summary (const char *const *sentences)
-{
-  GString *text = g_string_new (NULL);
-
-  for (guint i = 0; sentences[i] != NULL; i++)
-    {
-      g_autofree char *sentence = cluster_plain_advice_remove_from_sentence (sentences[i]);
-
-      g_string_append_printf (text, "%s%s", text->len > 0 && *sentence != '\0' ? " " : "", sentence);
-    }
-  return g_string_free (text, FALSE);
-}
-
 static void
 show_since (AdminExplanation *self)
 {
@@ -108,6 +93,21 @@ show_since (AdminExplanation *self)
   gtk_widget_set_visible (self->since, since_us != 0);
 }
 
+/* Whether the hint at @index only gives a command. The object's actions do the same. */
+static gboolean
+is_command (AdminExplanation *self,
+            guint             index)
+{
+  g_autoptr(GVariantIter) commands = NULL;
+  guint32 command;
+
+  g_variant_lookup (self->shown, "commands", "au", &commands);
+  while (commands != NULL && g_variant_iter_next (commands, "u", &command))
+    if (command == index)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 show_advice (AdminExplanation *self)
 {
@@ -117,12 +117,8 @@ show_advice (AdminExplanation *self)
   empty (self->advice);
   add_text (self->advice, _("Suggested Actions"), "heading");
   for (guint i = 0; advice != NULL && advice[i] != NULL; i++)
-    {
-      g_autofree char *text = cluster_plain_advice_remove (advice[i]);
-
-      if (*text != '\0')
-        add_text (self->advice, text, NULL);
-    }
+    if (!is_command (self, i))
+      add_text (self->advice, advice[i], NULL);
   gtk_widget_set_visible (self->advice, gtk_widget_get_first_child (self->advice) != gtk_widget_get_last_child (self->advice));
 }
 
@@ -135,12 +131,7 @@ show_details (AdminExplanation *self)
   g_variant_lookup (self->shown, "details", "^a&s", &details);
   empty (box);
   for (guint i = 0; details != NULL && details[i] != NULL; i++)
-    {
-      g_autofree char *text = cluster_plain_advice_remove_from_sentence (details[i]);
-
-      if (*text != '\0')
-        gtk_widget_set_margin_top (add_text (box, text, NULL), 9);
-    }
+    gtk_widget_set_margin_top (add_text (box, details[i], NULL), 9);
   gtk_widget_set_visible (self->details, gtk_widget_get_first_child (box) != NULL);
 }
 
@@ -184,7 +175,7 @@ show (AdminExplanation *self,
   g_variant_lookup (explanation, "summary", "^a&s", &summary);
   /* The headline of the page or of the inspector already shows the state. */
   g_variant_lookup (explanation, "restates", "b", &restates);
-  flat = admin_value_flatten (summary != NULL ? join_summary (summary + (restates && summary[0] != NULL)) : g_strdup (text));
+  flat = admin_value_flatten (summary != NULL ? g_strjoinv (" ", (char **) summary + (restates && summary[0] != NULL)) : g_strdup (text));
   show_sentences (self, flat);
   gtk_widget_set_visible (self->text, *flat != '\0');
   show_since (self);

@@ -8,7 +8,6 @@
 #include "admin-copy.h"
 #include "admin-health.h"
 #include "cluster-duration.h"
-#include "cluster-plain-advice.h"
 #include "cluster-problem-list.h"
 
 /* Reads the copies of a replicated database from InstanceStates and Health. A missing figure is left out. */
@@ -114,7 +113,7 @@ new_copy (ClusterObject *group, const AdminInstance *instance, ClusterObject *da
   if (!self->is_reachable)
     add_part (self->text, "\n", g_strdup (_ ("The node is unreachable.")));
   else if (*link == '\0')
-    add_part (self->text, "\n", cluster_plain_advice_remove (instance->reason));
+    add_part (self->text, "\n", g_strdup (instance->reason));
   else if (*error != '\0' && !g_str_equal (link, "waiting"))
     add_part (self->text, "\n", g_strdup_printf (_ ("Cannot reach the primary: %s"), error));
   if (*position != '\0')

@@ -9,7 +9,6 @@
 #include "admin-moment.h"
 #include "admin-service.h"
 #include "admin-value.h"
-#include "cluster-plain-advice.h"
 
 /* Whether each other node could take over an application. A node that is not ready is lost redundancy, and so yellow.
  */
@@ -117,7 +116,7 @@ dup_obstacle (ClusterObject *group, ClusterObject *node, const char *refusal)
     return fault;
   if (instance != NULL && !g_str_equal (instance->state, "online") && !admin_value_is (group, "State", "offline"))
     return g_strdup_printf (_ ("State of its instance: %s"), admin_state_get_word (admin_state_find (instance->state)));
-  return refusal != NULL && *refusal != '\0' ? cluster_plain_advice_remove (refusal) : NULL;
+  return refusal != NULL && *refusal != '\0' ? g_strdup (refusal) : NULL;
 }
 
 static char *

@@ -68,7 +68,7 @@ print_advice (CliContext *context, GVariant *problem, int indent, gboolean is_fu
       const char *command = cluster_problem_field (remedy, "command");
       const char *description = cluster_problem_field (remedy, "description");
 
-      if (!g_variant_lookup (remedy, "in-details", "b", NULL) && g_hash_table_add (said, g_strdup (command)))
+      if (strstr (details, command) == NULL && g_hash_table_add (said, g_strdup (command)))
         print_line (context, indent, CLI_COLOUR_NONE, "%s%s%s", description, *description != '\0' ? ": " : "", command);
     }
 }

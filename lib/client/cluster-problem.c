@@ -254,8 +254,7 @@ cluster_problem_get_acknowledged (ClusterProblem *self)
  * cluster_problem_get_remedies:
  * @self: a problem
  *
- * Gets the remedies, the most suitable first. They include the commands that the details advise. A remedy whose command
- * is in the details has the key `in-details`, and one that can only be copied has an empty `action`.
+ * Gets the remedies, the most suitable first.
  *
  * Returns: (transfer none): an `aa{sv}` with the keys `action`, `object`, `node`, `description` and `command`
  */

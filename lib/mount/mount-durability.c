@@ -8,6 +8,7 @@
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
 #include "cluster-run.h"
+#include "cluster-shell.h"
 #include "mount-binlog.h"
 #include "mount-durability.h"
 
@@ -33,7 +34,8 @@ typedef struct
   GPtrArray *directories; /* all mount points of the file system */
   GPtrArray *others;      /* those of the other storage that moves */
   MountSurvey *survey;
-  GPtrArray *gaps; /* messages about what can be lost */
+  GPtrArray *gaps;     /* messages about what can be lost */
+  gboolean needs_sync; /* one of them is caused by SyncWrites=no */
 } Storage;
 
 static void
@@ -208,7 +210,7 @@ static void
 apply_sync (Storage *self)
 {
   g_autofree char *servers = mount_survey_join_unsynced (self->survey);
-  g_autofree char *name = g_shell_quote (cluster_resource_get_name (self->resource));
+  g_autofree char *name = cluster_shell_quote (cluster_resource_get_name (self->resource));
   gboolean is_refused = g_str_equal (self->policy, "no");
   gboolean is_wanted = g_str_equal (self->policy, "yes") || (*servers != '\0' && !is_refused);
   g_autofree char *note = read_note (self->resource, self->root, NOTE_SYNC);
@@ -224,7 +226,9 @@ apply_sync (Storage *self)
     }
   if (!is_wanted && self->is_synchronous && (is_refused || !self->survey->is_incomplete))
     remove_sync (self->resource, self->root);
-  if (is_refused && *servers != '\0' && (!self->is_synchronous || note != NULL || self->survey->delays_jobs))
+  self->needs_sync =
+    is_refused && *servers != '\0' && (!self->is_synchronous || note != NULL || self->survey->delays_jobs);
+  if (self->needs_sync)
     g_ptr_array_add (self->gaps, g_strdup_printf (_ ("with SyncWrites=no, a failover can lose the last writes of %s; "
                                                      "run: cluster resource set %s SyncWrites=auto"),
                                                   servers, name));
@@ -289,7 +293,7 @@ MountDurability
 mount_durability_review (ClusterResource *resource, const char *root, const char *guard, ClusterReview *review)
 {
   g_auto (Storage) self = { resource, root, guard, dup_policy (resource) };
-  g_autofree char *servers = NULL, *name = g_shell_quote (cluster_resource_get_name (resource));
+  g_autofree char *servers = NULL, *name = cluster_shell_quote (cluster_resource_get_name (resource));
   g_autofree char *note = root != NULL ? read_note (resource, root, NOTE_POLICY) : NULL;
   gboolean is_maintained = FALSE;
 
@@ -308,6 +312,9 @@ mount_durability_review (ClusterResource *resource, const char *root, const char
   g_ptr_array_extend (self.gaps, self.survey->turned_off, (GCopyFunc) (GCallback) g_strdup, NULL);
   for (guint i = 0; i < self.gaps->len; i++)
     cluster_review_add_warning (review, "%s", (const char *) self.gaps->pdata[i]);
+  if (self.needs_sync)
+    cluster_review_add_remedy (review,
+                               g_variant_new_parsed ("{'action': <'properties'>, 'settings': <['SyncWrites=auto']>}"));
   servers = mount_survey_join_unsynced (self.survey);
   if (*servers != '\0' && g_str_equal (self.policy, "auto"))
     cluster_review_add_advice (review,

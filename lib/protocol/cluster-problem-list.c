@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-problem-list.h"
-#include "cluster-problem-remedies.h"
 
 /* Reads the service's list of problems. Old snapshots and past states have none, so there the list is derived
  * from the states of the objects. That finds failures, but not most kinds of lost redundancy. */
@@ -131,11 +130,8 @@ cluster_problem_list_read (const ClusterProblemSource *source)
   GPtrArray *problems = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 
   if (listed != NULL && g_variant_is_of_type (listed, G_VARIANT_TYPE ("aa{sv}")))
-    {
-      for (gsize i = 0; i < g_variant_n_children (listed); i++)
-        g_ptr_array_add (problems, g_variant_get_child_value (listed, i));
-      cluster_problem_remedies_complete (source, problems);
-    }
+    for (gsize i = 0; i < g_variant_n_children (listed); i++)
+      g_ptr_array_add (problems, g_variant_get_child_value (listed, i));
   else
     for (guint i = 0; i < G_N_ELEMENTS (rules); i++)
       derive (source, &rules[i], problems);

@@ -107,21 +107,6 @@ join_sentences (GVariant *explanation)
   return g_variant_ref_sink (g_variant_dict_end (&result));
 }
 
-/* Takes @translated. Remedies must not depend on the language, so they are read from the English details. */
-static GVariant *
-keep_details (GVariant *translated, GVariant *original)
-{
-  const char *details;
-  GVariantDict result;
-
-  if (!g_variant_lookup (original, "remedies", "*", NULL) || !g_variant_lookup (original, "details", "&s", &details))
-    return translated;
-  g_variant_dict_init (&result, translated);
-  g_variant_dict_insert (&result, CLUSTER_ENGLISH_DETAILS, "s", details);
-  g_variant_unref (translated);
-  return g_variant_ref_sink (g_variant_dict_end (&result));
-}
-
 /* Returns: (transfer full) (nullable): %NULL if nothing changes */
 static GVariant *
 translate (ClusterTranslator *translator, GVariant *value, gboolean is_message)
@@ -140,7 +125,7 @@ translate (ClusterTranslator *translator, GVariant *value, gboolean is_message)
   translated = translate_container (translator, value, is_message);
   if (translated == NULL || !g_variant_is_of_type (value, G_VARIANT_TYPE_VARDICT))
     return translated;
-  return keep_details (join_sentences (translated), value);
+  return join_sentences (translated);
 }
 
 /* @translator: (nullable). Returns: (transfer full): @value with its messages translated */

@@ -7,9 +7,6 @@
 
 G_BEGIN_DECLS
 
-/* A problem whose details were translated keeps the English ones under this key. */
-#define CLUSTER_ENGLISH_DETAILS "english-details"
-
 GVariant *cluster_translate_with (ClusterTranslator *translator, GVariant *value);
 GVariant *cluster_translate_value (GVariant *value);
 char *cluster_translate_text (const char *text);

@@ -11,7 +11,6 @@ cluster_protocol_dep = declare_dependency(
     'cluster-job-result.c',
     'cluster-kind.c',
     'cluster-problem-list.c',
-    'cluster-problem-remedies.c',
     'cluster-setting.c',
     'cluster-translate.c',
     'cluster-translator.c',

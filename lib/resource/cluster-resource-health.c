@@ -115,7 +115,8 @@ check_remedy (ClusterResource *resource, GVariant *remedy)
   if (whole == NULL || has_secret (resource, remedy))
     return NULL;
   /* D-Bus cannot carry every value. */
-  for (const char *const *key = (const char *const[]){ "action", "node", "settings", NULL }; *key != NULL; key++)
+  for (const char *const *key = (const char *const[]){ "action", "node", "settings", "control", "path", NULL };
+       *key != NULL; key++)
     {
       g_autoptr (GVariant) value = g_variant_lookup_value (whole, *key, NULL);
 
@@ -189,8 +190,9 @@ cluster_resource_set_degraded (ClusterResource *resource, const char *key, const
  * @key: as for cluster_resource_set_degraded()
  * @message: (nullable): likewise
  * @remedy: (nullable): an `a{sv}` of at most 1 KiB, consumed if it is floating. Its `action` (s) is `properties`, which
- *   needs `settings` (as: words NAME=VALUE). A replicated volume can also use `grow-volume`, and `replace-copy` and
- *   `use-copy`, which may have a `node` (s).
+ *   needs `settings` (as: words NAME=VALUE); `accept`, which needs a `path` (s); or `control`, which needs the verb as
+ *   `control` (s). A replicated volume can also use `grow-volume`, `replace-copy` and `use-copy`. The last two and
+ *   `control` may have a `node` (s).
  *
  * Like cluster_resource_set_degraded(), with a remedy from which clients make a command or a button. A remedy that is
  * invalid or contains a secret is left out. Other nodes get it from protocol level 7 on.

@@ -11,6 +11,9 @@
 #define CLUSTER_REVIEW_UPGRADING "upgrading" /* the package manager is still running */
 /* The name of a pending change that a reload applies. */
 #define CLUSTER_REVIEW_RELOADABLE "reloadable"
+/* The names of a remedy, which say what it remedies. */
+#define CLUSTER_REVIEW_FOR_OBSTACLE "obstacle"
+#define CLUSTER_REVIEW_FOR_WARNING "warning"
 
 /* The numbers are sent between nodes, so new values go at the end. A receiver ignores those that it does not know. */
 typedef enum
@@ -26,4 +29,5 @@ typedef enum
   CLUSTER_REVIEW_OLD_CODE, /* the resource runs in a monitor that was started before an upgrade */
   CLUSTER_REVIEW_FILE,     /* the name is that of a file's fact; the text is a note about it, see cs-drift.h */
   CLUSTER_REVIEW_CHECK,    /* a property of the health check that was chosen, and its value; not sent between nodes */
+  CLUSTER_REVIEW_REMEDY,   /* the name is CLUSTER_REVIEW_FOR_OBSTACLE or _WARNING; the text is a printed a{sv} */
 } ClusterReviewKind;

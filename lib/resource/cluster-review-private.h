@@ -35,6 +35,7 @@ struct _ClusterReview
 ClusterReview *cluster_review_new (GVariant *config);
 void cluster_review_free (ClusterReview *review);
 void cluster_review_add (ClusterReview *review, ClusterReviewKind kind, const char *name, const char *text);
+void cluster_review_add_remedy (ClusterReview *review, GVariant *remedy);
 gboolean cluster_review_may_lack_path (ClusterReview *review, const char *path);
 GVariant *cluster_review_dup_input (ClusterReview *review, ClusterResource *resource);
 void cluster_review_add_problems (ClusterReview *review, GVariant *problems, ClusterReviewKind kind);

@@ -270,6 +270,25 @@ cluster_review_add (ClusterReview *review, ClusterReviewKind kind, const char *n
   g_array_append_val (review->items, item);
 }
 
+/* Gives a remedy to the obstacle or warning that was added last. @remedy is as for
+ * cluster_resource_set_degraded_with_remedy(), and must contain no secret. */
+void
+cluster_review_add_remedy (ClusterReview *review, GVariant *remedy)
+{
+  g_autoptr (GVariant) fields = g_variant_ref_sink (remedy);
+  g_autofree char *text = g_variant_print (fields, FALSE);
+  const char *name = CLUSTER_REVIEW_FOR_WARNING;
+
+  for (guint i = 0; i < review->items->len; i++)
+    {
+      ClusterReviewKind kind = g_array_index (review->items, ClusterReviewItem, i).kind;
+
+      if (kind == CLUSTER_REVIEW_OBSTACLE || kind == CLUSTER_REVIEW_WARNING)
+        name = kind == CLUSTER_REVIEW_OBSTACLE ? CLUSTER_REVIEW_FOR_OBSTACLE : CLUSTER_REVIEW_FOR_WARNING;
+    }
+  cluster_review_add (review, CLUSTER_REVIEW_REMEDY, name, text);
+}
+
 /* Returns: (transfer full): the properties of @resource as the input of the type control `check` */
 GVariant *
 cluster_review_dup_input (ClusterReview *review, ClusterResource *resource)

@@ -11,17 +11,21 @@
 typedef struct
 {
   const char *action;
-  const char *description;
-  const char *verb;        /* of `cluster volume`, or NULL for `cluster resource set` */
+  const char *description; /* may have a place for the argument */
+  const char *noun;        /* "resource", or "volume", which has the name of its group */
+  const char *verb;
+  const char *argument;    /* (nullable): the field that follows the name, and is required */
   const char *placeholder; /* (nullable): stands in the command if the remedy names no node */
 } Offer;
 
 /* clang-format off */
 static const Offer offers[] = {
-  { "properties", N_("Change the settings") },
-  { "grow-volume", N_("Grow the volume"), "grow", "SIZE" },
-  { "replace-copy", N_("Give up the copy, and make a new one"), "replace", "NODE" },
-  { "use-copy", N_("Continue with one copy, and overwrite the other"), "use", "NODE" },
+  { "properties", N_("Change the settings"), "resource", "set" },
+  { "accept", N_("If the differences are intended, accept them"), "resource", "accept", "path" },
+  { "control", N_("Run the control “%s”"), "resource", "control", "control" },
+  { "grow-volume", N_("Grow the volume"), "volume", "grow", NULL, "SIZE" },
+  { "replace-copy", N_("Give up the copy, and make a new one"), "volume", "replace", NULL, "NODE" },
+  { "use-copy", N_("Continue with one copy, and overwrite the other"), "volume", "use", NULL, "NODE" },
 };
 /* clang-format on */
 
@@ -44,14 +48,23 @@ are_settings (const char *const *settings)
 }
 
 static char *
-make_command (const Offer *offer, const ClusterRemedy *remedy, const char *resource, const char *group)
+make_command (const Offer *offer, const ClusterRemedy *remedy, const char *name, const char *argument)
 {
-  GString *command = g_string_new (offer->verb != NULL ? "cluster volume" : "cluster resource");
+  GString *command = g_string_new ("cluster");
 
-  cluster_shell_append (command, offer->verb != NULL ? offer->verb : "set");
-  cluster_shell_append (command, offer->verb != NULL ? group : resource);
-  if (offer->verb != NULL)
+  cluster_shell_append (command, offer->noun);
+  cluster_shell_append (command, offer->verb);
+  cluster_shell_append (command, name);
+  if (argument != NULL)
+    cluster_shell_append (command, argument);
+  if (offer->placeholder != NULL)
     cluster_shell_append (command, *remedy->node != '\0' ? remedy->node : offer->placeholder);
+  else if (*remedy->node != '\0')
+    {
+      g_autofree char *node = cluster_shell_quote (remedy->node);
+
+      g_string_append_printf (command, " --node=%s", node);
+    }
   for (guint i = 0; remedy->settings != NULL && remedy->settings[i] != NULL; i++)
     cluster_shell_append (command, remedy->settings[i]);
   return g_string_free (command, FALSE);
@@ -88,20 +101,27 @@ cluster_remedy_complete (GVariant *fields, const char *object, const char *resou
 {
   ClusterRemedy remedy = { .object = object, .node = "" };
   g_autofree const char **settings = NULL;
-  g_autofree char *command = NULL;
+  g_autofree char *command = NULL, *description = NULL;
+  const char *argument = NULL;
   const Offer *offer;
 
   g_variant_lookup (fields, "action", "&s", &remedy.action);
   offer = find_offer (remedy.action);
   if (offer == NULL)
     return NULL;
-  if (offer->verb == NULL && (!g_variant_lookup (fields, "settings", "^a&s", &settings) || !are_settings (settings)))
+  if (g_str_equal (offer->verb, "set")
+      && (!g_variant_lookup (fields, "settings", "^a&s", &settings) || !are_settings (settings)))
     return NULL;
-  if (g_strcmp0 (offer->placeholder, "NODE") == 0)
+  if (offer->argument != NULL
+      && (!g_variant_lookup (fields, offer->argument, "&s", &argument) || *argument == '\0' || *argument == '-'))
+    return NULL;
+  if (g_strcmp0 (offer->placeholder, "NODE") == 0 || g_str_equal (offer->verb, "control"))
     g_variant_lookup (fields, "node", "&s", &remedy.node);
   remedy.settings = settings;
-  remedy.description = _ (offer->description);
-  remedy.command = command = make_command (offer, &remedy, resource, group);
+  *(g_str_equal (offer->verb, "control") ? &remedy.control : &remedy.path) = argument;
+  remedy.description = description = g_strdup_printf (_ (offer->description), argument);
+  remedy.command = command =
+    make_command (offer, &remedy, g_str_equal (offer->noun, "volume") ? group : resource, argument);
   return g_variant_ref_sink (cluster_remedy_to_variant (&remedy));
 }
 

@@ -11,7 +11,6 @@ cluster_text_dep = declare_dependency(
     'cluster-key-file.c',
     'cluster-line.c',
     'cluster-password-name.c',
-    'cluster-plain-advice.c',
     'cluster-plain-list.c',
     'cluster-plain-value.c',
     'cluster-remedy.c',

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
+#include "cluster-shell.h"
 #include "disk-policy.h"
 
 /* With Reservation=auto, a missing program is only a warning. */
@@ -49,7 +50,7 @@ accept_part (ClusterResource *resource,
 {
   if (!is_required && !topology->is_multipath)
     {
-      g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource));
+      g_autofree char *name = cluster_shell_quote (cluster_resource_get_name (resource));
       g_autofree char *message = g_strdup_printf (
         _ ("'%s' is a partition or volume that shares its disk, so it is not reserved and only fencing protects it. "
            "Use a whole disk, or accept this with: cluster resource set %s Reservation=none"),

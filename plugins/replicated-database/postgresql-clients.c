@@ -169,7 +169,11 @@ postgresql_clients_update (PostgresqlServer *self)
           : describe_closed (self, (const char *const *) self->subnets);
     }
   if (result != NULL || !applies (self))
-    cluster_resource_set_degraded (self->base.resource, "clients-refused", problem, NULL);
+    cluster_resource_set_degraded_with_remedy (
+      self->base.resource, "clients-refused", problem,
+      g_strcmp0 (self->superusers, "all") != 0
+        ? g_variant_new_parsed ("{'action': <'properties'>, 'settings': <['Clients=NETWORK']>}")
+        : NULL);
 }
 
 /* Nobody is admitted until the superusers are known. A group that once admitted all attached subnets keeps those that

@@ -5,6 +5,7 @@
 
 #include "cluster-resource-attributes.h"
 #include "cluster-resource-private.h"
+#include "cluster-review-private.h"
 #include "cluster-shell.h"
 #include "postgresql-access.h"
 #include "postgresql-terms.h"
@@ -145,4 +146,7 @@ postgresql_terms_review (PostgresqlServer *self, ClusterReview *review)
       _ (
         "Before release 0.6, the default of Clients admitted every role from all attached subnets. A server that has started since admits only the subnet of the virtual IP address, over TLS, and no superuser. If other clients connect, list their networks in Clients. Otherwise run: cluster resource set %s Clients=auto"),
       word);
+  if (wide != NULL)
+    cluster_review_add_remedy (review,
+                               g_variant_new_parsed ("{'action': <'properties'>, 'settings': <['Clients=auto']>}"));
 }

@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-attributes.h"
+#include "cluster-review-private.h"
 #include "postgresql-version.h"
 #include "replica-file.h"
 
@@ -218,4 +219,5 @@ postgresql_version_review (ClusterResource *resource, ClusterReview *review)
     _ (
       "Version is %u, but the database has not been upgraded from PostgreSQL %u. To upgrade it, take the group offline and run: cluster resource control %s prepare-upgrade"),
     wanted, recorded.version, name);
+  cluster_review_add_remedy (review, g_variant_new_parsed ("{'action': <'control'>, 'control': <'prepare-upgrade'>}"));
 }

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
+#include "cluster-shell.h"
 #include "volume-health.h"
 #include "volume-network.h"
 
@@ -164,7 +165,7 @@ static void
 report_copy (VolumeInstance *self, const VolumeSlot *own, const VolumeSlot *peer)
 {
   const VolumeView *view = &self->view;
-  g_autofree char *group = g_shell_quote (cluster_resource_get_group_name (self->resource));
+  g_autofree char *group = cluster_shell_quote (cluster_resource_get_group_name (self->resource));
   gint64 patience = GRACE + 2 * G_TIME_SPAN_MILLISECOND * volume_network_get_detection_ms (self->resource);
   gboolean has_disk = view->state.disk != VOLUME_DISK_NONE,
            is_apart = has_disk && has_lasted (self->connected_at, patience);

@@ -6,6 +6,8 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
+#include "cluster-review-private.h"
+#include "cluster-shell.h"
 #include "vm-disks.h"
 #include "vm-likeness.h"
 #include "vm-places.h"
@@ -210,7 +212,7 @@ static Verdict
 judge (ClusterResource *resource, GVariant *state, const GPtrArray *disks, gboolean is_migration)
 {
   const char *here = cluster_resource_get_node_name (resource);
-  g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource)), *cause = NULL;
+  g_autofree char *name = cluster_shell_quote (cluster_resource_get_name (resource)), *cause = NULL;
   g_auto (GStrv) brought = dup_brought_paths (resource);
   Verdict verdict = { VM_LIKENESS_SAME };
 
@@ -261,6 +263,13 @@ vm_places_review (ClusterResource *resource, GVariant *state, const GPtrArray *d
     cluster_review_add_obstacle (review, "%s", text);
   else if (verdict.likeness != VM_LIKENESS_SAME)
     cluster_review_add_warning (review, "%s", text);
+  if (text != NULL && verdict.likeness != VM_LIKENESS_DIFFERENT)
+    cluster_review_add_remedy (review,
+                               g_variant_new_parsed ("{'action': <'properties'>, 'settings': <['CompareDisks=no']>}"));
+  if (verdict.is_refused)
+    cluster_review_add_remedy (review,
+                               g_variant_new_parsed ("{'action': <'control'>, 'control': <'use-disks'>, 'node': <%s>}",
+                                                     cluster_resource_get_node_name (resource)));
 }
 
 /* Before a start or an incoming migration. Fails unless each disk of @xml (nullable) is the guest's own, or may be and

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cluster-plain-advice.h"
 #include "cs-why.h"
 
 /* NULL stands for no reason. Every function that takes or returns a CsWhy passes NULL through. */
@@ -63,19 +62,6 @@ CsWhy *
 cs_why_take (char *cause)
 {
   return cause != NULL ? build (cause, NULL, FALSE) : NULL;
-}
-
-/* Only for the senders named in cluster-plain-advice.c. @text may be NULL or empty. */
-CsWhy *
-cs_why_from_plain (const char *text)
-{
-  const char *remedy;
-  char *cause;
-
-  if (text == NULL || *text == '\0')
-    return NULL;
-  cause = cluster_plain_advice_split (text, &remedy);
-  return build (cause, remedy, remedy != NULL && !cluster_plain_advice_has_command (remedy));
 }
 
 CsWhy *

@@ -22,7 +22,6 @@ CsWhy *cs_why_new_external (const char *cause, const char *remedy);
 CsWhy *cs_why_printf (const char *format, ...) G_GNUC_PRINTF (1, 2);
 CsWhy *cs_why_restate (const CsWhy *other, const char *format, ...) G_GNUC_PRINTF (2, 3);
 CsWhy *cs_why_take (char *cause);
-CsWhy *cs_why_from_plain (const char *text);
 CsWhy *cs_why_copy (const CsWhy *self);
 void cs_why_free (CsWhy *self);
 char *cs_why_free_to_text (CsWhy *self);

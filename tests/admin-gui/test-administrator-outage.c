@@ -173,7 +173,7 @@ START_TEST (test_one_remedy_is_recommended)
 END_TEST
 
 /* Choosing a copy loses data, so it is never recommended. */
-START_TEST (test_commands_in_a_message_are_remedies)
+START_TEST (test_remedies_of_a_module)
 {
   open_window ();
   window_fixture_set (GROUP, "org.cluster.Group", "{'Resources': <[@o '" RESOURCE "']>}");
@@ -181,8 +181,9 @@ START_TEST (test_commands_in_a_message_are_remedies)
                       "{'Type': <'replicated-volume'>, 'Health': <[{'node': <@o '/org/cluster/node/1'>},"
                       " {'node': <@o '" NODE "'>}]>}");
   add_problem ("resource-degraded", "warning", RESOURCE,
-               "'details': <\"Run: cluster volume use 'web' NODE. Or run: cluster resource accept site '/a. b'; or run:"
-               " cluster mend it\">, 'remedies': <[" EXPLAIN "]>");
+               "'remedies': <[" EXPLAIN ", {'action': <'use-copy'>, 'object': <@o '" RESOURCE "'>},"
+               " {'action': <'accept'>, 'path': <'/a. b'>, 'object': <@o '" RESOURCE "'>},"
+               " {'action': <'mend'>, 'command': <'cluster mend it'>}]>");
   ck_assert (is_recommended ("Show Log"));
   open_menu ();
   assert_command ("Keep the Copy on a…", "control site use node=a --node=a");
@@ -192,7 +193,7 @@ START_TEST (test_commands_in_a_message_are_remedies)
 
   g_string_truncate (problems, 0);
   add_problem ("resource-degraded", "warning", RESOURCE,
-               "'details': <'Full; run: cluster volume grow web SIZE'>, 'remedies': <[" EXPLAIN "]>");
+               "'remedies': <[" EXPLAIN ", {'action': <'grow-volume'>, 'object': <@o '" RESOURCE "'>}]>");
   ck_assert (is_recommended ("Grow Volume…"));
 }
 END_TEST
@@ -207,6 +208,9 @@ START_TEST (test_one_failure_is_one_card)
   fixture_tell ("Answer", g_variant_new_parsed (
                             "('org.cluster.Resource.ReadLog', <(@as [], {'failures': <[{'time': <@t 2>, 'lines': <["
                             "'1970-01-01T00:00:00.000001Z nginx: nginx: [emerg] <b>bad</b> directive']>}]>})>)"));
+  window_fixture_set (GROUP, "org.cluster.Group",
+                      "{'Reason': <'It gave up; to retry, run: cluster group online web'>,"
+                      " 'ReasonParts': <{'cause': <'It gave up'>}>}");
   add_problem ("group-down", "critical", GROUP,
                "'details': <'It gave up; to retry, run: cluster group online web'>,"
                " 'remedies': <[{'action': <'bring-online'>, 'object': <@o '" GROUP "'>}]>");
@@ -399,6 +403,8 @@ START_TEST (test_a_failed_request_offers_the_log)
   open_window ();
   answer_log ("2026-01-02T08:00:01Z web: unknown keyword");
   add_problem ("resource-degraded", "warning", RESOURCE, "'remedies': <[" CONTROL ("start") "]>");
+  add_problem ("standby-failed", "warning", GROUP,
+               "'remedies': <[{'action': <'log'>, 'node': <'b'>, 'object': <@o '" RESOURCE "'>}]>");
   request = dup_request (find_around ("Start Again…", GTK_TYPE_BUTTON));
   dialog = admin_plan_window_new (request, admin_window_get_connection (window), GTK_WINDOW (window));
   gtk_window_present (GTK_WINDOW (dialog));
@@ -406,7 +412,6 @@ START_TEST (test_a_failed_request_offers_the_log)
   admin_plan_window_show_error (ADMIN_PLAN_WINDOW (dialog), error);
   take_picture (dialog, "failed-request");
   ck_assert_ptr_nonnull (window_fixture_find (dialog, "failed on b: bad."));
-  ck_assert_ptr_null (window_fixture_find (dialog, "resource log"));
   g_signal_emit_by_name (gtk_widget_get_ancestor (window_fixture_find (dialog, "Show Log"), GTK_TYPE_BUTTON),
                          "clicked");
   ck_assert_str_eq (cluster_object_get_name (gtk_drop_down_get_selected_item (
@@ -428,7 +433,7 @@ main (void)
   tcase_add_test (tcase, test_election_is_not_promised);
   tcase_add_test (tcase, test_remedies_of_one_node);
   tcase_add_test (tcase, test_one_remedy_is_recommended);
-  tcase_add_test (tcase, test_commands_in_a_message_are_remedies);
+  tcase_add_test (tcase, test_remedies_of_a_module);
   tcase_add_test (tcase, test_one_failure_is_one_card);
   tcase_add_test (tcase, test_identical_problems_are_merged);
   tcase_add_test (tcase, test_degraded_resource_is_not_green);

@@ -5,14 +5,14 @@
 #include <locale.h>
 #include <string.h>
 
+#include "admin-adoption.h"
 #include "admin-remedy-list.h"
 #include "client-fixture.h"
 #include "cluster-catalog.h"
 #include "cluster-format.h"
-#include "cluster-plain-advice.h"
-#include "cluster-translate.h"
+#include "cluster-remedy.h"
 
-/* Every message that advises a command gives the same remedies in all languages.
+/* A problem has the same remedies in all languages, whatever its message advises.
  * usage: test-administrator-remedies CATALOG_DIRECTORY LANGUAGE... */
 
 #define CLUSTER "/org/cluster/Cluster"
@@ -71,7 +71,8 @@ set_problems (const GPtrArray *formats)
 
       g_variant_builder_add_parsed (&problems,
                                     "{'kind': <'resource-degraded'>, 'object': <@o '" RESOURCE "'>, 'details': <%s>,"
-                                    " 'remedies': <[{'action': <'explain'>, 'object': <@o '" RESOURCE "'>}]>}",
+                                    " 'remedies': <[{'action': <'explain'>, 'object': <@o '" RESOURCE "'>},"
+                                    " {'action': <'grow-volume'>, 'object': <@o '" RESOURCE "'>}]>}",
                                     details);
     }
   set (CLUSTER, "org.cluster.Cluster", g_variant_new_parsed ("{'Problems': <%*>}", g_variant_builder_end (&problems)));
@@ -124,79 +125,35 @@ START_TEST (remedies_are_equal_in_all_languages)
                      (char *) formats->pdata[i], translated[i], english[i]);
       n_growths += strstr (english[i], "'grow-volume'") != NULL;
     }
-  ck_assert_uint_gt (n_growths, 0);
+  ck_assert_uint_eq (n_growths, formats->len);
 }
 END_TEST
 
-START_TEST (a_service_of_0_5_gives_settings_only_in_the_command)
+START_TEST (fields_give_one_command_in_all_languages)
 {
-  g_autoptr (ClusterClient) client = NULL;
-  g_autoptr (GPtrArray) problems = NULL;
-  g_autoptr (GVariant) remedy = NULL;
-  g_autofree const char **settings = NULL;
-
-  set (CLUSTER, "org.cluster.Cluster",
-       g_variant_new_parsed ("{'Problems': <[{'remedies': <[{'action': <'properties'>, 'command': <%s>}]>}]>}",
-                             "cluster resource set site HealthCheck='http://a/?b c'"));
-  client = fixture_connect ();
-  problems = cluster_client_list_problems (client);
-  remedy = g_variant_get_child_value (cluster_problem_get_remedies (problems->pdata[0]), 0);
-  ck_assert (g_variant_lookup (remedy, "settings", "^a&s", &settings));
-  ck_assert (g_strv_equal (settings, (const char *[]){ "HealthCheck=http://a/?b c", NULL }));
-}
-END_TEST
-
-static char *
-describe_logs (const char *message)
-{
-  g_autoptr (GPtrArray) advised = cluster_plain_advice_list (message);
-  GString *text = g_string_new (NULL);
-
-  for (guint i = 0; i < advised->len; i++)
-    {
-      const ClusterAdvice *advice = advised->pdata[i];
-
-      if (g_strcmp0 (advice->remedy.action, "log") == 0)
-        g_string_append_printf (text, "%s/%s ", advice->name, advice->remedy.node != NULL ? advice->remedy.node : "");
-    }
-  return g_string_free (text, FALSE);
-}
-
-/* An error has no fields, and arrives translated. */
-START_TEST (an_error_offers_its_log_in_all_languages)
-{
-  g_autoptr (GPtrArray) formats = NULL;
-  guint n_logs = 0;
+  static const char *const cases[][2] = {
+    { "{'action': <'properties'>, 'settings': <['A=b c']>}", "cluster resource set 'my site' 'A=b c'" },
+    { "{'action': <'accept'>, 'path': <'/a. b'>}", "cluster resource accept 'my site' '/a. b'" },
+    { "{'action': <'control'>, 'control': <'go'>, 'node': <'b'>}", "cluster resource control 'my site' go --node=b" },
+    { "{'action': <'control'>, 'control': <'go'>}", "cluster resource control 'my site' go" },
+    { "{'action': <'grow-volume'>, 'node': <'b'>}", "cluster volume grow web SIZE" },
+    { "{'action': <'use-copy'>}", "cluster volume use web NODE" },
+    { "{'action': <'replace-copy'>, 'node': <'b'>}", "cluster volume replace web b" },
+    { "{'action': <'control'>, 'control': <'--force'>}", NULL },
+    { "{'action': <'accept'>}", NULL },
+    { "{'action': <'evict'>}", NULL },
+  };
 
   speak (languages[_i]);
-  formats = list_formats ();
-  for (guint i = 0; i < formats->len; i++)
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autofree char *english = fill (formats->pdata[i]), *translated = cluster_translate_text (english);
-      g_autofree char *expected = describe_logs (english), *found = describe_logs (translated);
+      g_autoptr (GVariant) fields = g_variant_ref_sink (g_variant_new_parsed (cases[i][0]));
+      g_autoptr (GVariant) remedy = cluster_remedy_complete (fields, RESOURCE, "my site", "web");
+      const char *command = NULL;
 
-      ck_assert_msg (g_str_equal (found, expected), "“%s” offers “%s” instead of “%s”", translated, found, expected);
-      n_logs += *expected != '\0';
-    }
-  ck_assert_uint_ge (n_logs, 3);
-}
-END_TEST
-
-/* A translation may order its clauses differently, but the cause must stay. */
-START_TEST (only_the_advice_is_removed_in_all_languages)
-{
-  g_autoptr (GPtrArray) formats = NULL;
-
-  speak (languages[_i]);
-  formats = list_formats ();
-  for (guint i = 0; i < formats->len; i++)
-    {
-      g_autofree char *english = fill (formats->pdata[i]), *cause = cluster_plain_advice_remove (english);
-      g_autofree char *translated = fill (g_dgettext (GETTEXT_PACKAGE, formats->pdata[i]));
-      g_autofree char *kept = cluster_plain_advice_remove (translated);
-      g_autoptr (GPtrArray) left = cluster_plain_advice_list (kept);
-
-      ck_assert_msg (left->len == 0 && (*kept != '\0' || *cause == '\0'), "“%s” is left of “%s”", kept, translated);
+      if (remedy != NULL)
+        ck_assert (g_variant_lookup (remedy, "command", "&s", &command));
+      ck_assert_pstr_eq (command, cases[i][1]);
     }
 }
 END_TEST
@@ -214,7 +171,7 @@ START_TEST (an_option_gets_the_label_of_its_control)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autofree char *text = cluster_plain_advice_rename_option (cases[i][0], "--size", "Size");
+      g_autofree char *text = admin_adoption_rename_option (cases[i][0], "--size", "Size");
 
       ck_assert_str_eq (text, cases[i][1]);
     }
@@ -233,10 +190,7 @@ main (int argc, char **argv)
   languages = argv + 2;
   tcase_set_timeout (tcase, 120);
   tcase_add_loop_test (tcase, remedies_are_equal_in_all_languages, 0, argc - 2);
-  tcase_add_test (tcase, a_service_of_0_5_gives_settings_only_in_the_command);
-  tcase_set_timeout (texts, 120);
-  tcase_add_loop_test (texts, an_error_offers_its_log_in_all_languages, 0, argc - 2);
-  tcase_add_loop_test (texts, only_the_advice_is_removed_in_all_languages, 0, argc - 2);
+  tcase_add_loop_test (texts, fields_give_one_command_in_all_languages, 0, argc - 2);
   tcase_add_test (texts, an_option_gets_the_label_of_its_control);
   suite_add_tcase (suite, texts);
   return fixture_run (suite);

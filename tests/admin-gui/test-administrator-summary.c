@@ -9,7 +9,6 @@
 #include "admin-problems.h"
 #include "admin-summary.h"
 #include "client-fixture.h"
-#include "cluster-plain-advice.h"
 
 /* What the overview of a cluster says, without a display. */
 
@@ -150,6 +149,7 @@ START_TEST (test_cause_comes_before_policy)
   set (client, RESOURCE, "org.cluster.Resource", "State", "'failed'");
   set (client, RESOURCE, "org.cluster.Resource", "StateDetail", "'Program not found: /opt/runner'");
   set (client, RESOURCE, "org.cluster.Resource", "Reason", "'automatic restart is off; fix the cause, then run: cluster resource online site'");
+  set (client, RESOURCE, "org.cluster.Resource", "ReasonParts", "{'cause': <'automatic restart is off'>}");
   set (client, GROUP, "org.cluster.Group", "State", "'failed'");
   assert_cause (client, RESOURCE, "Program not found: /opt/runner. Automatic restart is off");
   assert_cause (client, GROUP, "“site”: Program not found: /opt/runner. Automatic restart is off");
@@ -237,27 +237,6 @@ START_TEST (test_error_line)
 }
 END_TEST
 
-START_TEST (test_commands_are_cut)
-{
-  static const char *const cases[][2] = {
-    { "To retry now, run: cluster resource online web", "" },
-    { "The disk is full; to retry, run: cluster group online web", "The disk is full" },
-    { "It is down. To start it, run: cluster node start a. Check its power.", "It is down. Check its power." },
-    { "Node “b” is untried; “cluster drill web” tests it.", "Node “b” is untried" },
-    { "„b“ ist unerprobt; „cluster drill web“ testet ihn.", "„b“ ist unerprobt" },
-    { "“cluster one” is offline.", "“cluster one” is offline." },
-    { "Run this on it: systemctl restart clusterd", "Run this on it: systemctl restart clusterd" },
-  };
-
-  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
-    {
-      g_autofree char *text = cluster_plain_advice_remove (cases[i][0]);
-
-      ck_assert_str_eq (text, cases[i][1]);
-    }
-}
-END_TEST
-
 START_TEST (test_quorum_in_a_sentence)
 {
   g_autoptr(ClusterClient) client = fixture_connect ();
@@ -325,7 +304,6 @@ main (void)
   tcase_add_test (live, test_drained_node_says_whether_it_may_reboot);
   tcase_add_test (live, test_headline_follows_the_worst_problem);
   tcase_add_test (live, test_error_line);
-  tcase_add_test (live, test_commands_are_cut);
   tcase_add_test (live, test_quorum_in_a_sentence);
   tcase_add_test (live, test_fill_touches_what_differs);
   return fixture_run (suite);

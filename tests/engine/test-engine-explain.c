@@ -58,6 +58,9 @@ assert_lines (const char *object,
 
 START_TEST (the_summary_leads_with_the_cause)
 {
+  g_autoptr(GVariant) answer = NULL, commands = NULL;
+  g_autofree char *printed = NULL;
+
   team_single_make (team, "g", "my db", NULL);
   team_single_make (team, "g", "b", NULL);
   bring ("group:g", "Online");
@@ -69,6 +72,10 @@ START_TEST (the_summary_leads_with_the_cause)
   bring ("group:g", "Online");
   assert_lines ("group:g", "summary", "“my db” failed on node “n1”: cannot start.|“my db” is not running: automatic restart is off (RestartAction=none).|Recovery of “my db” on node “n1”: given up. Evidence: it has exited or failed.");
   assert_lines ("group:g", "advice", "Fix the cause, then run: cluster resource online 'my db'|To read its log, run: cluster resource log 'my db'");
+  answer = g_variant_get_child_value (team->result, 0);
+  commands = g_variant_lookup_value (answer, "commands", G_VARIANT_TYPE ("au"));
+  printed = g_variant_print (commands, FALSE);
+  ck_assert_str_eq (printed, "[0, 1]");
 }
 END_TEST
 

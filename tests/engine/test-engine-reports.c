@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-review-kind.h"
 #include "cs-level.h"
-#include "team-links.h"
+#include "team-problems.h"
 
 /* What one node learns about a resource on another: its health, and why it failed there. */
 
@@ -213,12 +214,61 @@ START_TEST (a_primary_and_its_clients_keep_running_for_the_job_of_a_follower)
 }
 END_TEST
 
+/* Returns the commands of all problems that node 3 lists. */
+static char *
+list_commands (void)
+{
+  GString *text = g_string_new (NULL);
+  g_autoptr (GVariantIter) problems = NULL;
+  GVariant *problem, *remedy;
+
+  ck_assert_fine (team_do (team, 3, "cluster", "GetProblems", NULL, NULL));
+  g_variant_get_child (team->result, 0, "aa{sv}", &problems);
+  while (g_variant_iter_loop (problems, "@a{sv}", &problem))
+    {
+      g_autoptr (GVariantIter) remedies = NULL;
+      const char *command;
+
+      ck_assert (g_variant_lookup (problem, "remedies", "aa{sv}", &remedies));
+      while (g_variant_iter_loop (remedies, "@a{sv}", &remedy))
+        if (g_variant_lookup (remedy, "command", "&s", &command))
+          g_string_append_printf (text, "%s|", command);
+    }
+  return g_string_free (text, FALSE);
+}
+
+START_TEST (a_finding_has_the_remedies_of_its_module)
+{
+  g_autofree char *commands = NULL;
+  g_autofree char *items =
+    g_strdup_printf ("[(0, '', 'another disk'), (1, '', 'the data stays behind'),"
+                     " (%1$d, 'obstacle', \"{'action': <'control'>, 'control': <'use-disks'>, 'node': <'n2'>}\"),"
+                     " (%1$d, 'warning', \"{'action': <'accept'>, 'path': <'data:/a b'>}\"),"
+                     " (%1$d, 'warning', \"{'action': <'evict'>}\"), (%1$d, 'warning', '{cut off')]",
+                     CLUSTER_REVIEW_REMEDY);
+
+  g_clear_pointer (&team, team_free);
+  team = team_new (3);
+  team->has_probes = team->has_reviews = TRUE;
+  team->steps = g_string_new (NULL);
+  team_start_all (team);
+  team_add_fencing ();
+  team_online ("web", 2);
+  team_review_finds (team, 2, "web-1", items);
+  team_run (team, 60000);
+  commands = list_commands ();
+  ck_assert_str_eq (commands, "cluster resource probe web-1|cluster resource control web-1 use-disks --node=n2|"
+                              "cluster resource probe web-1|cluster resource accept web-1 'data:/a b'|");
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = { figures_reach_every_node_without_a_commit,
                                  health_ends_with_a_move_and_with_its_node,
                                  a_remedy_is_no_figure_and_reaches_other_nodes_at_level_7,
+                                 a_finding_has_the_remedies_of_its_module,
                                  a_failed_move_gives_its_cause,
                                  the_loss_of_one_of_two_nodes_is_recorded,
                                  only_a_preferred_owner_is_called_one,

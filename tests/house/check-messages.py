@@ -13,7 +13,6 @@ import sys
 from collections.abc import Iterator
 
 FOLDERS = ("admin-gui", "cli", "lib", "plugins", "service")
-READER = "cluster-plain-advice.c"  # for senders that have only a text
 # These read the output of another program, which has no fields.
 FOREIGN = {
     "admin-error-line.c": "an application's log",
@@ -75,7 +74,7 @@ def main() -> int:
     root = pathlib.Path(sys.argv[1])
     faults = [f"{path.relative_to(root)}:{number}: takes a message apart; let its sender give a field"
               for folder in FOLDERS for path in sorted((root / folder).rglob("*.c"))
-              if path.name not in (READER, *FOREIGN)
+              if path.name not in FOREIGN
               for number in find_searches(path.read_text())]
     for fault in faults:
         print(fault)

@@ -263,7 +263,6 @@ class Messages(Fixture):
     def test_comparisons_and_other_texts_are_accepted(self):
         self.write("cli/a.c", 'strstr (message, name); g_str_has_suffix (summary, "."); strchr (word, \'=\');\n'
                    '/* strstr (message, "full") */ g_str_has_prefix (command, "cluster ");\n')
-        self.write("lib/text/cluster-plain-advice.c", 'strstr (message, ": cluster ");\n')
         self.assert_accepted("messages")
 
     def test_searches_for_wording_are_refused(self):

@@ -12,6 +12,7 @@
 #include "cluster-resource-health.h"
 #include "cluster-resource-state.h"
 #include "cluster-run.h"
+#include "cluster-shell.h"
 #include "mount-durability.h"
 #include "volume-directories.h"
 #include "volume-files.h"
@@ -237,7 +238,7 @@ volume_files_check (const VolumeSite *site, GError **error)
 {
   g_autoptr (MountEntry) root = volume_root_find (site);
   g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
-  g_autofree char *full = NULL, *group = g_shell_quote (cluster_resource_get_group_name (site->resource));
+  g_autofree char *full = NULL, *group = cluster_shell_quote (cluster_resource_get_group_name (site->resource));
   struct statvfs info;
 
   if (root == NULL)

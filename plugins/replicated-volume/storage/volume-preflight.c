@@ -8,7 +8,9 @@
 #include <systemd/sd-login.h>
 
 #include "cluster-resource-attributes.h"
+#include "cluster-review-private.h"
 #include "cluster-run.h"
+#include "cluster-shell.h"
 #include "cluster-volume-record.h"
 #include "mount-survey.h"
 #include "mount-users.h"
@@ -362,7 +364,7 @@ volume_preflight_review (ClusterResource *resource, const char *id, ClusterRevie
 {
   g_auto (GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
   g_autofree char *path = volume_root_build_path (&(VolumeSite){ .id = id }, NULL, NULL);
-  g_autofree char *group = g_shell_quote (cluster_resource_get_group_name (resource));
+  g_autofree char *group = cluster_shell_quote (cluster_resource_get_group_name (resource));
   g_autoptr (MountEntry) root = mount_table_find_target (path);
   struct statvfs info;
   g_autoptr (GError) error = NULL;
@@ -375,8 +377,11 @@ volume_preflight_review (ClusterResource *resource, const char *id, ClusterRevie
     cluster_review_add_warning (review, "%s", error->message);
   if (root != NULL && statvfs (path, &info) == 0
       && (info.f_bavail < info.f_blocks / 10 || info.f_favail < info.f_files / 10))
-    cluster_review_add_warning (
-      review, _ ("the volume is over 90 %% full; delete files, or run: cluster volume grow %s SIZE"), group);
+    {
+      cluster_review_add_warning (
+        review, _ ("the volume is over 90 %% full; delete files, or run: cluster volume grow %s SIZE"), group);
+      cluster_review_add_remedy (review, g_variant_new_parsed ("{'action': <'grow-volume'>}"));
+    }
 }
 
 gboolean

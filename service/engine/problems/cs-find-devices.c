@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-remedy.h"
 #include "cs-engine-state.h"
 #include "cs-fence-targets.h"
 #include "cs-fence-turns.h"
@@ -137,18 +138,32 @@ count_allowed_watchdogs (CsProblemSet *set, const GPtrArray *nodes)
   return count;
 }
 
+/* Whether AllowWeakWatchdog would let some of the @bare nodes use their watchdogs. */
+static gboolean
+has_refused_watchdogs (CsProblemSet *set, const GPtrArray *bare)
+{
+  return count_watchdogs (bare, "virtual") + count_watchdogs (bare, "weak") > 0
+         && !cs_properties_get_boolean (cs_model_get_cluster (set->engine->model), CS_CLUSTER_ALLOW_WEAK_WATCHDOG);
+}
+
+static void
+offer_weak_watchdogs (CsProblem *problem)
+{
+  ClusterRemedy remedy = { "properties", problem->path, .description = _ ("Change the settings"),
+                           .command = "cluster cluster set AllowWeakWatchdog=true",
+                           .settings = (const char *[]){ "AllowWeakWatchdog=true", NULL } };
+
+  g_ptr_array_add (problem->remedies, g_variant_ref_sink (cluster_remedy_to_variant (&remedy)));
+}
+
 /* Returns what suits the hardware of the @bare nodes, or NULL. */
 static const char *
 advise_on_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean *needs_only_witness)
 {
-  gboolean allows_weak =
-    cs_properties_get_boolean (cs_model_get_cluster (set->engine->model), CS_CLUSTER_ALLOW_WEAK_WATCHDOG);
-  guint n_weak = count_watchdogs (bare, "virtual") + count_watchdogs (bare, "weak");
-
   *needs_only_witness = cs_find_needs_witness (set) && count_allowed_watchdogs (set, bare) == 2;
   if (*needs_only_witness)
     return _ ("Both nodes have watchdogs, so a witness is enough for failover.");
-  if (n_weak > 0 && !allows_weak)
+  if (has_refused_watchdogs (set, bare))
     return _ (
       "Virtual and software watchdogs do not count. Use the hypervisor’s fence agent for virtual machines. If there is none, and the nodes are never paused, run: cluster cluster set AllowWeakWatchdog=true");
   if (count_watchdogs (bare, "busy") > 0)
@@ -207,6 +222,8 @@ add_no_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean is_all, gbool
   else
     cs_problem_describe (problem, effect, _ ("Fencing is not configured for %s"), names->str);
   cs_problem_offer (problem, bare->len == 0 ? CS_REMEDY_FENCING_POLICY : CS_REMEDY_ADD_FENCING);
+  if (advised != NULL && !needs_only_witness && has_refused_watchdogs (set, bare))
+    offer_weak_watchdogs (problem);
 }
 
 static void

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-remedy.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-find.h"
@@ -39,6 +40,26 @@ add (CsProblemSet *set, CsProblemKind kind, CsResource *resource, CsNode *node)
   return problem;
 }
 
+/* Adds the remedies called @name in @answer. They can lose data, so they come after the cluster's own. */
+static void
+offer_remedies (CsProblem *problem, CsResource *resource, GVariant *answer, const char *name)
+{
+  CsReviewItem item;
+
+  for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_REMEDY, &item);)
+    {
+      g_autoptr (GVariant) fields =
+        g_str_equal (item.name, name) ? g_variant_parse (G_VARIANT_TYPE_VARDICT, item.text, NULL, NULL, NULL) : NULL;
+      GVariant *remedy = fields != NULL
+                           ? cluster_remedy_complete (fields, resource->path, cs_resource_get_name (resource),
+                                                      cs_group_get_name (resource->group))
+                           : NULL;
+
+      if (remedy != NULL)
+        g_ptr_array_add (problem->remedies, remedy);
+    }
+}
+
 /* One problem covers the group on that node, also if a failed start or a probe has raised it. */
 static void
 check_obstacles (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *answer)
@@ -68,6 +89,7 @@ check_obstacles (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant
 
       problem->details = g_strjoin ("; ", before, details, NULL);
     }
+  offer_remedies (problem, resource, answer, CLUSTER_REVIEW_FOR_OBSTACLE);
   g_ptr_array_add (problem->related, g_strdup (resource->path));
 }
 
@@ -75,7 +97,8 @@ static void
 check_warnings (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes, guint index)
 {
   CsNode *node = nodes->pdata[index];
-  g_autofree char *text = join (cs_reviews_get (set->engine, resource, node), CLUSTER_REVIEW_WARNING);
+  GVariant *answer = cs_reviews_get (set->engine, resource, node);
+  g_autofree char *text = join (answer, CLUSTER_REVIEW_WARNING);
   g_autofree char *shared = cs_reviews_find_shared_identity (set->engine, resource, nodes, index);
   CsProblem *problem;
 
@@ -84,6 +107,7 @@ check_warnings (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes,
       problem = add (set, CS_PROBLEM_RESOURCE_AT_RISK, resource, node);
       cs_problem_describe (problem, text, _ ("Resource “%s” is at risk on node “%s”"), problem->name, problem->node);
       cs_problem_offer (problem, CS_REMEDY_PROBE);
+      offer_remedies (problem, resource, answer, CLUSTER_REVIEW_FOR_WARNING);
     }
   if (shared != NULL)
     {

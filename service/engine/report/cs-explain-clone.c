@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "cluster-plain-advice.h"
 #include "cs-clone-state.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
@@ -42,11 +41,11 @@ tell_status (CsEngine *self, CsGroup *instance, gboolean is_cause, CsExplanation
 
       if (resource->state != CS_RESOURCE_ONLINE || resource->detail == NULL || *resource->detail == '\0')
         continue;
-      detail = cs_explain_take_detail (explanation, resource);
+      detail = cs_explain_dup_detail (resource);
       sentence = g_strdup_printf (_ ("“%s” on node “%s”: %s."), cs_resource_get_name (resource),
                                   get_node_name (self, instance->node), detail);
-      /* A command at the end must be ready to paste. */
-      if (cluster_plain_advice_has_command (detail) && g_str_has_suffix (sentence, "."))
+      /* A cause may end in a command, which must be ready to paste. */
+      if (is_cause && g_str_has_suffix (sentence, "."))
         sentence[strlen (sentence) - 1] = '\0';
       explanation->room += is_cause ? 1 : 0;
       (is_cause ? cs_explain_lead : cs_explain_say) (explanation, "%s", sentence);

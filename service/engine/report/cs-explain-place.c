@@ -132,7 +132,7 @@ lead_outcome (const CsOutcome *outcome,
   if (helped->doubt != NULL)
     cs_explain_lead (explanation, "%s", helped->doubt);
   if (obstacle->remedy != NULL && obstacle->kind != CS_OBSTACLE_HOLD)
-    cs_explain_advise (explanation, _("To make a failover possible, run: %s"), obstacle->remedy);
+    cs_explain_advise_command (explanation, _("To make a failover possible, run: %s"), obstacle->remedy);
   if (!is_primary && helped->place.node != NULL && (obstacle->kind != CS_OBSTACLE_NONE || helped->doubt != NULL))
     cs_explain_say (explanation, _("When a failover is possible, “%s” moves to “%s” (%s)."), name, cs_node_get_name (helped->place.node), describe_rule (group, &helped->place));
 }
@@ -178,7 +178,7 @@ lead_fencing (CsEngine      *self,
   cs_explain_lead (explanation, _("Node “%s” has not been fenced: %s."), name, fencing);
   if (rest_s >= 0)
     cs_explain_lead (explanation, _("Its watchdog allows failover in %s at the latest."), CS_DURATION ((gint64) rest_s * 1000));
-  cs_explain_advise (explanation, _("Bring node “%s” back, or make sure that it is powered off and run: cluster node confirm-down %s"), name, CS_WORD (name));
+  cs_explain_advise_command (explanation, _("Bring node “%s” back, or make sure that it is powered off and run: cluster node confirm-down %s"), name, CS_WORD (name));
 }
 
 /* Returns: whether the owner of @group was lost and is not known to be down */
@@ -326,14 +326,14 @@ cs_explain_node (CsEngine      *self,
   if (is_stopped)
     {
       cs_explain_lead (explanation, _("Node “%s” was stopped and hosts no groups."), name);
-      cs_explain_advise (explanation, _("To start the node, run: cluster node start %s"), CS_WORD (name));
+      cs_explain_advise_command (explanation, _("To start the node, run: cluster node start %s"), CS_WORD (name));
     }
   if (is_paused && *reason != '\0')
     cs_explain_lead (explanation, _("Node “%s” is paused (“%s”), so no resources start on it."), name, reason);
   else if (is_paused)
     cs_explain_lead (explanation, _("Node “%s” is paused, so no resources start on it."), name);
   if (is_paused)
-    cs_explain_advise (explanation, _("To resume the node, run: cluster node resume %s"), CS_WORD (name));
+    cs_explain_advise_command (explanation, _("To resume the node, run: cluster node resume %s"), CS_WORD (name));
   if (g_str_equal (drain, "draining"))
     cs_explain_lead (explanation, _("Its groups are moving to other nodes."));
   else if (g_str_equal (drain, "failed"))

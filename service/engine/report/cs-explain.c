@@ -75,7 +75,7 @@ explain_unwanted (CsEngine      *self,
   else if (g_str_equal (own, "offline"))
     {
       cs_explain_lead (explanation, _("“%s” was taken offline."), name);
-      cs_explain_advise (explanation, _("To start it, run: cluster resource online %s"), CS_WORD (name));
+      cs_explain_advise_command (explanation, _("To start it, run: cluster resource online %s"), CS_WORD (name));
     }
   else if (g_str_equal (own, "group") && !cs_group_is_desired (group))
     cs_explain_lead (explanation, _("“%s” is offline because the desired state of group “%s” is offline."), name, cs_group_get_name (group));
@@ -106,7 +106,7 @@ explain_down (CsEngine      *self,
   if (retry_us != 0)
     cs_explain_lead (explanation, _("The next retry is in %s."), CS_DURATION ((retry_us - self->now.steady_us) / G_USEC_PER_SEC * 1000));
   if (retry_us != 0)
-    cs_explain_advise (explanation, _("To retry now, run: cluster resource online %s"), CS_WORD (cs_resource_get_name (resource)));
+    cs_explain_advise_command (explanation, _("To retry now, run: cluster resource online %s"), CS_WORD (cs_resource_get_name (resource)));
 }
 
 static void
@@ -171,7 +171,7 @@ explain_resource (CsEngine      *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
   const char *name = cs_resource_get_name (resource);
   guint count = cs_failure_count (resource, self->now.wall_us);
-  g_autofree char *detail = cs_explain_take_detail (explanation, resource);
+  g_autofree char *detail = cs_explain_dup_detail (resource);
 
   if (*detail != '\0' && resource->state == CS_RESOURCE_FAILED)
     cs_explain_lead (explanation, _("“%s” failed on node “%s”: %s."), name, get_owner_name (self, resource), detail);
@@ -181,7 +181,7 @@ explain_resource (CsEngine      *self,
   cs_explain_check (self, resource, explanation);
   cs_probes_explain (self, resource, explanation);
   if (resource->state == CS_RESOURCE_FAILED && count > 0)
-    cs_explain_advise (explanation, _("To read its log, run: cluster resource log %s"), CS_WORD (name));
+    cs_explain_advise_command (explanation, _("To read its log, run: cluster resource log %s"), CS_WORD (name));
   if (count > 0)
     cs_explain_say (explanation,
                     g_dngettext (GETTEXT_PACKAGE, "“%s” has failed %u time in the last %s.", "“%s” has failed %u times in the last %s.", count),
@@ -191,7 +191,7 @@ explain_resource (CsEngine      *self,
       if (resource->state != CS_RESOURCE_FAILED) /* else its reason says so */
         cs_explain_lead (explanation, _("“%s” is in maintenance, so its failures are ignored."), name);
       if (resource->state != CS_RESOURCE_FAILED || explanation->advice->len == 0)
-        cs_explain_advise (explanation, _("To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name));
+        cs_explain_advise_command (explanation, _("To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name));
     }
   if (run->decision != NULL)
     g_ptr_array_add (explanation->steps, run->decision);
@@ -333,13 +333,13 @@ explain_group (CsEngine      *self,
 
       cs_explain_lead (explanation, _("Group “%s” is in maintenance mode, so its resources are not started, stopped or moved."), cs_group_get_name (group));
       if (explanation->advice->len == 0)
-        cs_explain_advise (explanation, _("To end maintenance mode, run: %s"), command);
+        cs_explain_advise_command (explanation, _("To end maintenance mode, run: %s"), command);
     }
   else if (cs_group_is_held (group))
     {
       cs_explain_lead (explanation, _("Group “%s” is on hold, so it is not restarted or moved automatically."), cs_group_get_name (group));
       if (explanation->advice->len == 0)
-        cs_explain_advise (explanation, _("To release the hold, run: cluster group release %s"), CS_WORD (cs_group_get_name (group)));
+        cs_explain_advise_command (explanation, _("To release the hold, run: cluster group release %s"), CS_WORD (cs_group_get_name (group)));
     }
   cs_explain_links (self, group, explanation);
   if (group->state != CS_GROUP_ONLINE || cs_group_is_held (group))

@@ -13,6 +13,7 @@ cs_explanation_init (CsExplanation *explanation)
   explanation->summary = g_ptr_array_new_with_free_func (g_free);
   explanation->details = g_ptr_array_new_with_free_func (g_free);
   explanation->advice = g_ptr_array_new_with_free_func (g_free);
+  explanation->commands = g_array_new (FALSE, FALSE, sizeof (guint32));
   explanation->steps = g_ptr_array_new ();
   explanation->room = CS_EXPLAIN_SUMMARY_MAX;
   explanation->restates = FALSE;
@@ -71,7 +72,7 @@ cs_explain_say (CsExplanation *explanation, const char *format, ...)
   va_end (arguments);
 }
 
-/* Adds a hint, which ends in a complete command where there is one. */
+/* Adds a hint that every client shows. */
 void
 cs_explain_advise (CsExplanation *explanation, const char *format, ...)
 {
@@ -82,23 +83,42 @@ cs_explain_advise (CsExplanation *explanation, const char *format, ...)
   va_end (arguments);
 }
 
+/* Adds a hint that only gives a complete `cluster` command. A client with buttons can omit it. */
+void
+cs_explain_advise_command (CsExplanation *explanation, const char *format, ...)
+{
+  guint32 index = explanation->advice->len;
+  va_list arguments;
+
+  va_start (arguments, format);
+  if (add (explanation, explanation->advice, g_strdup_vprintf (format, arguments)))
+    g_array_append_val (explanation->commands, index);
+  va_end (arguments);
+}
+
+/* Returns: (transfer full): @text (nullable) without a final period */
+static char *
+dup_clause (const char *text)
+{
+  return text != NULL ? g_strndup (text, strlen (text) - (g_str_has_suffix (text, ".") ? 1 : 0)) : g_strdup ("");
+}
+
 /* Adds the remedy of @why as a hint. Returns: (transfer full): its cause, without a final period */
 char *
 cs_explain_take_cause (CsExplanation *explanation, const CsWhy *why)
 {
   if (why->remedy == NULL)
-    return g_strndup (why->cause, strlen (why->cause) - (g_str_has_suffix (why->cause, ".") ? 1 : 0));
-  cs_explain_advise (explanation, "%c%s", g_ascii_toupper (why->remedy[0]), why->remedy + 1);
+    return dup_clause (why->cause);
+  (why->is_external ? cs_explain_advise : cs_explain_advise_command) (
+    explanation, "%c%s", g_ascii_toupper (why->remedy[0]), why->remedy + 1);
   return g_strdup (why->cause);
 }
 
-/* The same for the status message of @resource, which its module has written. It is empty if there is none. */
+/* Returns the status message of @resource without a final period. It is empty if there is none. */
 char *
-cs_explain_take_detail (CsExplanation *explanation, const CsResource *resource)
+cs_explain_dup_detail (const CsResource *resource)
 {
-  g_autoptr (CsWhy) why = cs_why_from_plain (resource->detail);
-
-  return why != NULL ? cs_explain_take_cause (explanation, why) : g_strdup ("");
+  return dup_clause (resource->detail);
 }
 
 static void
@@ -116,6 +136,7 @@ cs_explanation_end (CsExplanation *explanation, const char *state, gint64 since_
 {
   g_autoptr (GString) text = g_string_new (NULL);
   g_autoptr (GPtrArray) steps = explanation->steps;
+  g_autoptr (GArray) commands = explanation->commands;
   g_autoptr (GVariant) inputs = NULL;
   const char *rule = "configuration";
   GVariantDict result;
@@ -129,6 +150,10 @@ cs_explanation_end (CsExplanation *explanation, const char *state, gint64 since_
   insert_sentences (&result, "summary", explanation->summary, text);
   insert_sentences (&result, "details", explanation->details, text);
   insert_sentences (&result, "advice", explanation->advice, NULL);
+  if (commands->len > 0)
+    g_variant_dict_insert_value (
+      &result, "commands",
+      g_variant_new_fixed_array (G_VARIANT_TYPE_UINT32, commands->data, commands->len, sizeof (guint32)));
   if (explanation->restates)
     g_variant_dict_insert (&result, "restates", "b", TRUE);
   g_variant_dict_insert (&result, "text", "s", text->str);

@@ -14,6 +14,7 @@ typedef struct
   GPtrArray *summary;
   GPtrArray *details;
   GPtrArray *advice;
+  GArray *commands; /* guint32: the places in @advice of the hints that only give a command */
   GPtrArray *steps;
   guint room;        /* how many more sentences may go into the summary */
   gboolean restates; /* the first sentence of the summary says only the state and the node */
@@ -25,7 +26,8 @@ void cs_explain_lead (CsExplanation *explanation, const char *format, ...) G_GNU
 void cs_explain_state (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void cs_explain_say (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void cs_explain_advise (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void cs_explain_advise_command (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 char *cs_explain_take_cause (CsExplanation *explanation, const CsWhy *why);
-char *cs_explain_take_detail (CsExplanation *explanation, const CsResource *resource);
+char *cs_explain_dup_detail (const CsResource *resource);
 
 G_END_DECLS

@@ -89,8 +89,8 @@ cs_probes_explain (CsEngine *self, CsResource *resource, CsExplanation *explanat
     return;
   results = cs_probes_describe (self, resource, nodes);
   cs_explain_lead (explanation, _ ("Last probe of “%s”: %s."), cs_resource_get_name (resource), results);
-  cs_explain_advise (explanation, _ ("To probe again, run: cluster resource probe %s"),
-                     CS_WORD (cs_resource_get_name (resource)));
+  cs_explain_advise_command (explanation, _ ("To probe again, run: cluster resource probe %s"),
+                             CS_WORD (cs_resource_get_name (resource)));
 }
 
 /* Names the answer that @group waits for, unless its state has done that. */

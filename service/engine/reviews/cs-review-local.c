@@ -242,7 +242,7 @@ add_items (GVariantBuilder *items, GVariant *answer, guint omitted)
       guchar kind;
 
       g_variant_get_child (answer, i, "(y&s&s)", &kind, &name, &text);
-      if (kind <= CLUSTER_REVIEW_FILE && (omitted >> kind & 1) == 0
+      if ((kind <= CLUSTER_REVIEW_FILE || kind == CLUSTER_REVIEW_REMEDY) && (omitted >> kind & 1) == 0
           && !((kind == CLUSTER_REVIEW_WARNING || kind == CLUSTER_REVIEW_ADVICE) && *name != '\0'))
         g_variant_builder_add (items, "(yss)", kind, name, text);
     }

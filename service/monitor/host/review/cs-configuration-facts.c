@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster-shell.h"
 #include "cs-configuration-facts.h"
 #include "cs-configuration-files.h"
 #include "cs-configuration-mentions.h"
@@ -327,15 +328,15 @@ build_fact_cb (gpointer name, gpointer value, gpointer builder)
 static char *
 describe_gap (CsConfigurationFacts *self, ClusterResource *resource, const CsConfigurationFiles *list)
 {
-  const char *path = self->unreadable != NULL ? self->unreadable : self->used_unreadable;
+  const char *path = cs_configuration_facts_get_unread (self);
   g_autofree char *name = NULL, *word = NULL;
 
   if (list->problem != NULL)
     return g_strdup_printf (_ ("Not all configuration files were compared: %s"), list->problem);
   if (path == NULL)
     return NULL;
-  name = g_shell_quote (cluster_resource_get_name (resource));
-  word = g_shell_quote (path);
+  name = cluster_shell_quote (cluster_resource_get_name (resource));
+  word = cluster_shell_quote (path);
   if (geteuid () != 0)
     return g_strdup_printf (
       _ (
@@ -386,6 +387,13 @@ cs_configuration_facts_collect (CsConfigurationFacts *self, ClusterResource *res
   g_clear_pointer (&self->list, cs_configuration_files_free);
   self->list = g_steal_pointer (&list);
   return g_variant_ref_sink (g_variant_builder_end (&builder));
+}
+
+/* Returns: (nullable): a file that the last cs_configuration_facts_collect() could not read */
+const char *
+cs_configuration_facts_get_unread (CsConfigurationFacts *self)
+{
+  return self->unreadable != NULL ? self->unreadable : self->used_unreadable;
 }
 
 /* Returns the files that the last cs_configuration_facts_collect() has found. */

@@ -21,6 +21,7 @@ GVariant *cs_configuration_facts_collect (CsConfigurationFacts *self,
                                           ClusterResource *resource,
                                           GVariant *config,
                                           char **warning);
+const char *cs_configuration_facts_get_unread (CsConfigurationFacts *self);
 const CsConfigurationFiles *cs_configuration_facts_get_files (CsConfigurationFacts *self);
 GHashTable *cs_configuration_facts_get_mentions (CsConfigurationFacts *self);
 CsConfigurationResult cs_configuration_facts_test (CsConfigurationFacts *self,

@@ -271,10 +271,13 @@ add_declared (Memory *memory, ClusterResource *resource, GVariant *config, Clust
   g_autoptr (GVariant) found = cs_configuration_facts_collect (memory->facts, resource, config, &warning);
   g_autoptr (GVariant) notes =
     cs_file_notes_collect (&memory->notes, resource, cs_configuration_facts_get_files (memory->facts), found);
+  const char *unread = cs_configuration_facts_get_unread (memory->facts);
 
   add_facts (review, config, found, notes);
   if (warning != NULL)
     cluster_review_add_warning (review, "%s", warning);
+  if (unread != NULL && g_utf8_validate (unread, -1, NULL))
+    cluster_review_add_remedy (review, g_variant_new_parsed ("{'action': <'accept'>, 'path': <%s>}", unread));
   cs_unit_inspection_review (config, review);
 }
 

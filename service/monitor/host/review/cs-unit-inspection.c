@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-review-private.h"
+#include "cluster-shell.h"
 #include "cs-check-choice.h"
 #include "cs-drift.h"
 #include "cs-unit-inspection.h"
@@ -83,15 +84,17 @@ add_data (ClusterReview *review, const char *resource, const char *directory, co
 {
   gboolean is_running = cluster_review_is_running (review);
   g_autofree char *fact = g_strconcat (is_running ? CS_FACT_DATA : CS_FACT_STANDBY_DATA, directory, NULL);
-  g_autofree char *quoted_resource = g_shell_quote (resource), *quoted_fact = g_shell_quote (fact);
+  g_autofree char *quoted_resource = cluster_shell_quote (resource), *quoted_fact = cluster_shell_quote (fact);
 
   cluster_review_add_fact (review, fact, kind);
-  if (is_running)
-    cluster_review_add_warning (
-      review,
-      _ ("the data in %s stays behind when the group moves or fails over; put it on a shared disk or, if "
-         "each node may keep its own, run: cluster resource accept %s %s"),
-      directory, quoted_resource, quoted_fact);
+  if (!is_running)
+    return;
+  cluster_review_add_warning (
+    review,
+    _ ("the data in %s stays behind when the group moves or fails over; put it on a shared disk or, if "
+       "each node may keep its own, run: cluster resource accept %s %s"),
+    directory, quoted_resource, quoted_fact);
+  cluster_review_add_remedy (review, g_variant_new_parsed ("{'action': <'accept'>, 'path': <%s>}", fact));
 }
 
 static void
