@@ -187,12 +187,12 @@ admin_model_lib = static_library('cluster-administrator-model',
   'timeline/admin-track.c',
   'wizards/admin-policy.c',
   include_directories: [root_inc, admin_inc],
-  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_protocol_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_dep],
+  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_protocol_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_dep, cluster_text_diff_dep],
 )
 admin_model_dep = declare_dependency(
   link_with: admin_model_lib,
   include_directories: admin_inc,
-  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_protocol_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_dep],
+  dependencies: [gio_dep, cluster_dep, cluster_demo_dep, cluster_protocol_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_dep, cluster_text_diff_dep],
 )
 
 # All but main(), for the program and for its tests.

@@ -117,12 +117,12 @@ cli_lib = static_library('cluster-cli',
   cli_interfaces,
   link_with: cluster_ssh_caller_lib,
   include_directories: [root_inc, cli_inc],
-  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_protocol_dep, cluster_relay_dep, cluster_run_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_dep],
+  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_protocol_dep, cluster_relay_dep, cluster_run_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_diff_dep, cluster_dep],
 )
 cli_dep = declare_dependency(
   link_with: cli_lib,
   include_directories: cli_inc,
-  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_protocol_dep, cluster_relay_dep, cluster_run_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_dep],
+  dependencies: [gio_dep, gio_unix_dep, json_glib_dep, cluster_demo_dep, cluster_protocol_dep, cluster_relay_dep, cluster_run_dep, cluster_secret_dep, cluster_snapshot_dep, cluster_template_dep, cluster_text_diff_dep, cluster_dep],
 )
 
 cluster_command = executable('cluster', 'cli-main.c',

@@ -33,6 +33,12 @@ cluster_run_dep = declare_dependency(
   dependencies: [gio_unix_dep, cluster_proc_dep, cluster_text_dep, systemd_dep],
 )
 
+cluster_text_diff_dep = declare_dependency(
+  link_with: static_library('cluster-text-diff', 'cluster-text-diff.c', include_directories: root_inc,
+    dependencies: cluster_run_dep),
+  dependencies: cluster_run_dep,
+)
+
 cluster_udp_dep = declare_dependency(
   link_with: static_library('cluster-udp', 'cluster-udp.c', include_directories: root_inc,
     dependencies: [gio_dep, cluster_proc_dep], gnu_symbol_visibility: 'hidden', pic: true),

@@ -17,7 +17,6 @@ cluster_text_dep = declare_dependency(
     'cluster-sequence-text.c',
     'cluster-shell.c',
     'cluster-spelling.c',
-    'cluster-text-diff.c',
     'cluster-text-file.c',
     'cluster-undo-summary.c',
     'cluster-volume-record.c',

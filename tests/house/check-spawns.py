@@ -21,7 +21,6 @@ EXCEPTIONS = {
     "fencing, alerts and updates, which have limits and events of their own": (
         "cs-alert-delivery.c", "cs-fence-agent.c", "cs-update-program.c"),
     "the program replaces itself": ("admin-memory.c", "quick-basename.c"),
-    "cluster_run() itself calls lib/text; diff compares two texts for a client": ("cluster-text-diff.c",),
     "it is locked in memory and must not link GIO; systemd limits its start": ("cs-watchdog-program.c",),
 }
 CALL = re.compile(r"\b(g_spawn_\w*sync\w*|g_subprocess_newv?|g_subprocess_launcher_spawnv?|"

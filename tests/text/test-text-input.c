@@ -211,6 +211,21 @@ START_TEST (a_missing_text_is_compared_like_any_other)
 }
 END_TEST
 
+START_TEST (a_diff_that_fails_is_an_error)
+{
+  g_autofree char *directory = g_dir_make_tmp ("diff-XXXXXX", NULL), *path = g_build_filename (directory, "diff", NULL);
+  g_autofree char *search_path = g_strdup (g_getenv ("PATH"));
+  g_autoptr (GError) error = NULL;
+
+  ck_assert (g_file_set_contents_full (path, "#!/bin/sh\necho memory exhausted >&2; exit 2", -1, 0, 0755, NULL));
+  g_setenv ("PATH", directory, TRUE);
+  ck_assert_ptr_null (cluster_text_diff ("x", "a", "y", "b", &error));
+  g_setenv ("PATH", search_path, TRUE);
+  ck_assert_ptr_nonnull (strstr (error->message, "memory exhausted"));
+  ck_assert (remove (path) == 0 && remove (directory) == 0);
+}
+END_TEST
+
 static const char *const shell_words[][2] = {
   { "Limit=90%,a+b@c:/d_e.f-g", "Limit=90%,a+b@c:/d_e.f-g" },
   { "", "''" },
@@ -247,6 +262,7 @@ main (void)
   tcase_add_loop_test (tcase, missing_units_are_noticed, 0, G_N_ELEMENTS (units));
   tcase_add_test (tcase, only_close_words_are_suggested);
   tcase_add_loop_test (tcase, a_missing_text_is_compared_like_any_other, 0, G_N_ELEMENTS (differences));
+  tcase_add_test (tcase, a_diff_that_fails_is_an_error);
   tcase_add_loop_test (tcase, a_word_is_quoted_only_if_a_shell_would_change_it, 0, G_N_ELEMENTS (shell_words));
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_ENV);

@@ -4,7 +4,11 @@
 #include <gio/gio.h>
 #include <unistd.h>
 
+#include "cluster-run.h"
 #include "cluster-text-diff.h"
+
+#define LIMIT_MS 30000
+#define EXIT_DIFFERENT 1
 
 /* Returns the difference between nothing and @text. A node can lack thousands of files, so this starts no program. */
 static char *
@@ -29,20 +33,23 @@ static char *
 run_diff (const char *our_label, const char *ours, const char *their_label, const char *theirs, GError **error)
 {
   g_autofree char *name = NULL;
-  g_autoptr (GSubprocess) diff = NULL;
   int fd = g_file_open_tmp ("cluster-XXXXXX", &name, error);
-  char *output = NULL;
+  g_autofree char *path = fd >= 0 ? g_canonicalize_filename (name, NULL) : NULL; /* TMPDIR may be relative */
+  ClusterRun run = { .argv = CLUSTER_ARGV ("diff", "-u", "--label", our_label, "--label", their_label, "--", path, "-"),
+                     .input = theirs };
+  g_auto (ClusterRunResult) result = { 0 };
+  g_autoptr (GError) problem = NULL;
 
   if (fd < 0)
     return NULL;
   close (fd);
-  if (g_file_set_contents_full (name, ours, -1, G_FILE_SET_CONTENTS_NONE, 0600, error))
-    diff = g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE, error, "diff", "-u",
-                             "--label", our_label, "--label", their_label, "--", name, "-", NULL);
-  if (diff != NULL)
-    g_subprocess_communicate_utf8 (diff, theirs, NULL, &output, NULL, error);
+  if (g_file_set_contents_full (name, ours, -1, G_FILE_SET_CONTENTS_NONE, 0600, &problem))
+    cluster_run (&run, LIMIT_MS, &result, &problem);
   unlink (name);
-  return output;
+  if (problem == NULL || result.exit_code == EXIT_DIFFERENT)
+    return g_steal_pointer (&result.output);
+  g_propagate_error (error, g_steal_pointer (&problem));
+  return NULL;
 }
 
 /* Returns the difference of two texts as diff -u writes it, which is empty if they are equal. */
