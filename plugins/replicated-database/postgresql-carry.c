@@ -39,6 +39,7 @@ postgresql_carry_offer (PostgresqlServer *self)
   gboolean is_valid;
 
   show_replaced (server);
+  /* The next check repeats a write that fails, and the review lists any difference that a replica gets from it. */
   if (g_strcmp0 (old, text) != 0 && !self->uses_saved_site && files->access_error == NULL
       && postgresql_server_ask (self, NULL, VALID_SQL, &is_valid, NULL) && is_valid)
     (void) replica_file_write (server->directory, BUNDLE_FILE, text, server->uid, server->gid, NULL);
@@ -65,7 +66,7 @@ postgresql_carry_report (ReplicaServer *server, const PostgresqlInstallation *do
   if (done->skipped != NULL)
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s", done->skipped->message);
   if (done->has_replaced_edits)
-    (void) replica_file_write (server->state_directory, REPLACED_FILE, done->backup, server->uid, server->gid, NULL);
+    replica_server_note (server, REPLACED_FILE, done->backup);
 }
 
 gboolean

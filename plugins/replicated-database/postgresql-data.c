@@ -298,10 +298,11 @@ postgresql_data_prepare (ReplicaServer *server, GError **error)
   g_ptr_array_add (places, g_build_filename (server->directory, "pg_wal", NULL));
   for (guint i = 0; i < places->len; i++)
     replica_file_remove_lost_and_found (places->pdata[i], server->uid);
-  if (log != NULL)
-    (void) replica_file_write (server->state_directory, LOG_DIRECTORY_FILE, log, server->uid, server->gid, NULL);
-  else
+  /* The link goes away with the data directory, and a new copy must put its WAL in the same place. */
+  if (log == NULL)
     replica_file_remove (server->state_directory, LOG_DIRECTORY_FILE, server->uid, NULL);
+  else if (!replica_file_update (server->state_directory, LOG_DIRECTORY_FILE, log, server->uid, server->gid, error))
+    return FALSE;
   /* No server runs here, but after a reboot another process may have its old ID. */
   replica_file_remove (server->directory, "postmaster.pid", server->uid, NULL);
   return disable_service (self, error) && postgresql_data_abandon_rewind (server, error)

@@ -272,6 +272,7 @@ postgresql_settings_share (PostgresqlServer *self)
       postgresql_settings_append (text, "ssl", "on");
       postgresql_settings_append_network (self, text);
     }
+  /* Only a start outside the cluster needs this copy of the settings, and conf.d need not exist. */
   if (g_strcmp0 (old, text->str) != 0)
     (void) replica_file_write (directory, POSTGRESQL_SHARED_FILE, text->str, self->base.uid, self->base.gid, NULL);
 }

@@ -188,9 +188,10 @@ replica_custody_take (ReplicaCustody *self, GError **error)
   if (!replica_stray_stop (server, cluster_resource_get_pending_timeout_ms (server->resource), server->ending, error))
     return FALSE;
   g_atomic_int_set (&self->is_taken, TRUE);
-  (void) replica_file_write (server->state_directory, REPLICA_DIRECTORY_FILE, server->directory, server->uid,
-                             server->gid, NULL);
-  if (!server->driver->prepare (server, error))
+  /* Without this file, the next monitor would not find a server that is left running. */
+  if (!replica_file_update (server->state_directory, REPLICA_DIRECTORY_FILE, server->directory, server->uid,
+                            server->gid, error)
+      || !server->driver->prepare (server, error))
     return FALSE;
   replica_server_examine (server);
   return TRUE;

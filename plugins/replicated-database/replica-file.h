@@ -38,3 +38,19 @@ GPtrArray *replica_file_list (const char *directory, const char *pattern);
 guint64 replica_file_get_time (const char *path);
 /* A mount point at or above @path that the file @fstab lists without noauto and that is not mounted, or NULL. */
 char *replica_file_find_unmounted (const char *fstab, const char *path);
+
+/* Like replica_file_write(), but a failure does not count if the file has @text already, as on a full disk. */
+[[nodiscard]] static inline gboolean
+replica_file_update (const char *directory, const char *name, const char *text, uid_t uid, gid_t gid, GError **error)
+{
+  g_autoptr (GError) problem = NULL;
+  g_autofree char *old = NULL;
+
+  if (replica_file_write (directory, name, text, uid, gid, &problem))
+    return TRUE;
+  old = replica_file_read (directory, name, uid, NULL);
+  if (g_strcmp0 (old, text) == 0)
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&problem));
+  return FALSE;
+}

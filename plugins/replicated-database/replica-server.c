@@ -15,6 +15,7 @@
 #include "cluster-process-quote.h"
 #include "cluster-resource-health.h"
 #include "cluster-run.h"
+#include "replica-file.h"
 #include "replica-server.h"
 
 #define STATE_DIRECTORY "/var/lib/cluster-replicated"
@@ -286,4 +287,14 @@ replica_server_check_running (ReplicaServer *server, GError **error)
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("The database server has exited"));
   return FALSE;
+}
+
+/* Keeps a finding in the state directory, where a failure must not stop or replace the caller's own result. */
+void
+replica_server_note (ReplicaServer *self, const char *name, const char *text)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (!replica_file_update (self->state_directory, name, text, self->uid, self->gid, &error))
+    cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, "%s", error->message);
 }

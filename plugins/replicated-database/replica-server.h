@@ -6,6 +6,7 @@
 #include <sys/types.h>
 
 #include "cluster-process.h"
+#include "cluster-run.h"
 #include "replica-election.h"
 
 #define REPLICA_USER "cluster_replication"
@@ -196,6 +197,7 @@ gboolean replica_server_recall (ReplicaServer *server);
 gboolean replica_server_locate (ReplicaServer *server, GError **error);
 /* Updates the findings. */
 void replica_server_examine (ReplicaServer *server);
+void replica_server_note (ReplicaServer *self, const char *name, const char *text);
 /* Shows a line in `cluster explain --verbose`. NULL or an empty text removes it. */
 void replica_server_show (ReplicaServer *server, const char *name, const char *text);
 /* Replaces the figures while the data is copied. @progress is from 0 to 1, or negative if it is unknown. */
@@ -225,4 +227,4 @@ gboolean replica_server_spawn (ReplicaServer *server, ClusterProcessOptions opti
 gboolean replica_server_end (ReplicaServer *server, int signal_number, GError **error);
 gboolean replica_server_check_running (ReplicaServer *server, GError **error);
 
-#define REPLICA_ARGV(...) ((const char *const[]) { __VA_ARGS__, NULL })
+#define REPLICA_ARGV CLUSTER_ARGV

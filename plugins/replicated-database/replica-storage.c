@@ -207,7 +207,7 @@ replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover k
       g_autofree char *name = name_mark (kind, paths->pdata[i]);
 
       if (!g_ptr_array_find_with_equal_func (known, paths->pdata[i], g_str_equal, NULL))
-        (void) replica_file_write (server->state_directory, name, "", server->uid, server->gid, NULL);
+        replica_server_note (server, name, "");
     }
 }
 

@@ -84,7 +84,7 @@ replica_takeover_check_vacant (ReplicaInstance *self, GError **error)
     return TRUE;
   if (!is_occupied (self))
     return replica_file_remove (server->state_directory, REPLICA_OCCUPIED_FILE, server->uid, error);
-  (void) replica_file_write (server->state_directory, REPLICA_OCCUPIED_FILE, "", server->uid, server->gid, NULL);
+  replica_server_note (server, REPLICA_OCCUPIED_FILE, "");
   leave = replica_instance_format_removal (self);
   rebuild = replica_instance_format_command (self, REPLICA_VERB_REBUILD);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
