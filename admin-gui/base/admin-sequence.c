@@ -2,16 +2,8 @@
 #include "config.h"
 
 #include "admin-sequence.h"
+#include "cluster-lookup.h"
 #include "cluster-sequence-text.h"
-
-static const char *
-get_text (GVariant *dictionary, const char *key)
-{
-  const char *text = "";
-
-  g_variant_lookup (dictionary, key, "&s", &text);
-  return text;
-}
 
 /* Takes @entry. */
 static AdminStep *
@@ -20,12 +12,12 @@ new_step (GVariant *entry)
   AdminStep *step = g_new0 (AdminStep, 1);
 
   step->entry = entry;
-  step->action = get_text (entry, "action");
-  step->state = get_text (entry, "state");
+  step->action = cluster_lookup_text (entry, "action");
+  step->state = cluster_lookup_text (entry, "state");
   step->node_path = "/";
   g_variant_lookup (entry, "node", "&o", &step->node_path);
-  step->node = get_text (entry, "node-name");
-  step->group = get_text (entry, "group-name");
+  step->node = cluster_lookup_text (entry, "node-name");
+  step->group = cluster_lookup_text (entry, "group-name");
   step->title = cluster_sequence_describe_step (step->action, step->group, step->node);
   step->result = cluster_sequence_describe_result (entry);
   return step;
@@ -69,10 +61,10 @@ admin_sequence_new (GVariant *record)
     return NULL;
   self = g_new0 (AdminSequence, 1);
   self->record = g_variant_ref (record);
-  self->kind = get_text (record, "kind");
-  self->state = get_text (record, "state");
-  self->user = get_text (record, "user");
-  self->message = get_text (record, "message");
+  self->kind = cluster_lookup_text (record, "kind");
+  self->state = cluster_lookup_text (record, "state");
+  self->user = cluster_lookup_text (record, "user");
+  self->message = cluster_lookup_text (record, "message");
   g_variant_lookup (record, "started", "t", &self->started_us);
   self->is_active = g_str_equal (self->state, "running") || g_str_equal (self->state, "cancelling");
   self->steps = g_ptr_array_new_with_free_func (free_step);

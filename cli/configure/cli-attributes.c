@@ -8,6 +8,7 @@
 #include "cli-json.h"
 #include "cli-table.h"
 #include "cli-time.h"
+#include "cluster-lookup.h"
 
 /* The verbs of `cluster attribute`. Without --node they act on the cluster-wide value. */
 
@@ -54,15 +55,6 @@ fetch (CliContext *context, const char *node, const char *name, GError **error)
   return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 }
 
-static const char *
-get_field (GVariant *item, const char *field)
-{
-  const char *text = "";
-
-  g_variant_lookup (item, field, "&s", &text);
-  return text;
-}
-
 CliExit
 cli_attributes_run_get (CliCommand *command, GError **error)
 {
@@ -85,7 +77,7 @@ cli_attributes_run_get (CliCommand *command, GError **error)
   item = g_variant_get_child_value (items, 0);
   if (!cli_context_is_json (context))
     {
-      cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", get_field (item, "value"));
+      cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", cluster_lookup_text (item, "value"));
       return CLI_EXIT_DONE;
     }
   document = cli_json_document ("attribute");
@@ -97,13 +89,14 @@ cli_attributes_run_get (CliCommand *command, GError **error)
 static void
 add_row (CliTable *table, CliContext *context, GVariant *item)
 {
-  const char *node = get_field (item, "node"), *lifetime = get_field (item, "lifetime");
+  const char *node = cluster_lookup_text (item, "node"), *lifetime = cluster_lookup_text (item, "lifetime");
   gboolean is_configured = FALSE;
-  const char *cells[] = { *node != '\0' ? node : _ ("(cluster)"), get_field (item, "name"), get_field (item, "value"),
-                          lifetime, "" };
+  const char *cells[] = { *node != '\0' ? node : _ ("(cluster)"), cluster_lookup_text (item, "name"),
+                          cluster_lookup_text (item, "value"), lifetime, "" };
 
   g_variant_lookup (item, "configured", "b", &is_configured);
-  if (!g_str_equal (lifetime, "private") && !g_str_equal (get_field (item, "effective"), get_field (item, "value")))
+  if (!g_str_equal (lifetime, "private")
+      && !g_str_equal (cluster_lookup_text (item, "effective"), cluster_lookup_text (item, "value")))
     cells[4] = _ ("damped, not in effect yet");
   else if (is_configured)
     cells[4] = _ ("configured");

@@ -13,6 +13,7 @@
 #include "cli-events.h"
 #include "cli-json.h"
 #include "cli-value.h"
+#include "cluster-lookup.h"
 
 #define DATABASE_PATH "/org/cluster/Database"
 
@@ -120,13 +121,6 @@ get_keys (GVariant *values)
   while (g_variant_iter_next (&iter, "{&sv}", &key, NULL))
     g_strv_builder_add (builder, key);
   return g_strv_builder_end (builder);
-}
-
-static int
-compare_keys (gconstpointer a,
-              gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
 }
 
 /**
@@ -251,7 +245,7 @@ cli_database_run_snapshot (CliCommand  *command,
     return CLI_EXIT_GENERAL;
   g_variant_get (reply, "(@a{sv}t)", &values, &revision);
   keys = get_keys (values);
-  qsort (keys, g_strv_length (keys), sizeof (char *), compare_keys);
+  qsort (keys, g_strv_length (keys), sizeof (char *), cluster_compare_strings);
   print_values (command->context, keys, values, revision);
   return CLI_EXIT_DONE;
 }

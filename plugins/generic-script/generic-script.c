@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cluster-hand-back.h"
 #include "cluster-process.h"
+#include "cluster-reply.h"
 #include "cluster-review-private.h"
 #include "cluster-run.h"
 #include "script-action.h"
@@ -157,24 +158,6 @@ script_is_alive (ClusterResource  *resource,
   return script_action_run (resource, "is-alive", get_check_timeout_ms (resource), cluster_resource_get_cancellable (resource), error) == SCRIPT_DONE;
 }
 
-static void G_GNUC_PRINTF (3, 4)
-report (GVariantBuilder *problems,
-        const char      *property,
-        const char      *format,
-        ...)
-{
-  g_autofree char *message = NULL;
-  va_list arguments;
-
-  va_start (arguments, format);
-  message = g_strdup_vprintf (format, arguments);
-  va_end (arguments);
-  g_variant_builder_open (problems, G_VARIANT_TYPE_VARDICT);
-  g_variant_builder_add (problems, "{sv}", "property", g_variant_new_string (property));
-  g_variant_builder_add (problems, "{sv}", "message", g_variant_new_string (message));
-  g_variant_builder_close (problems);
-}
-
 static GVariant *
 find_problems (GVariant *properties,
                gboolean  is_local)
@@ -186,11 +169,11 @@ find_problems (GVariant *properties,
 
   g_variant_lookup (properties, "ScriptPath", "&s", &path);
   if (!g_path_is_absolute (path))
-    report (&problems, "ScriptPath", _("'%.256s' is not an absolute path"), path);
+    cluster_reply_add_problem (&problems, "ScriptPath", _("'%.256s' is not an absolute path"), path);
   else if (is_local && !g_file_test (path, G_FILE_TEST_IS_EXECUTABLE))
-    report (&problems, "ScriptPath", _("'%.256s' is missing or not executable on this node; install it and make it executable with chmod +x"), path);
+    cluster_reply_add_problem (&problems, "ScriptPath", _("'%.256s' is missing or not executable on this node; install it and make it executable with chmod +x"), path);
   if (!script_action_check_parameters (parameters, &error))
-    report (&problems, "Parameters", "%s", error->message);
+    cluster_reply_add_problem (&problems, "Parameters", "%s", error->message);
   return g_variant_builder_end (&problems);
 }
 

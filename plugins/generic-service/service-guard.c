@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-guard.h"
+#include "cluster-lookup.h"
 #include "service-bus.h"
 #include "service-cron.h"
 #include "service-enable.h"
@@ -34,15 +35,6 @@ static GMutex lock;
 static GHashTable *families; /* (nullable): unit -> its members, for those that needed nothing more */
 static gint64 families_until_us;
 static char *failure; /* (nullable): of the last call */
-
-static gboolean
-get_flag (GVariant *entry, const char *key)
-{
-  gboolean flag = FALSE;
-
-  g_variant_lookup (entry, key, "b", &flag);
-  return flag;
-}
 
 static void
 add_all (GPtrArray *set, GVariant *dictionary, const char *key)
@@ -90,9 +82,9 @@ may_guard (Pass *pass, GVariant *entry, GPtrArray *family)
 
   if (service_guard_files_exist (root->name))
     return TRUE;
-  if (!get_flag (entry, "may-own") || (get_flag (entry, "exclusive") && is_essential (family)))
+  if (!cluster_lookup_flag (entry, "may-own") || (cluster_lookup_flag (entry, "exclusive") && is_essential (family)))
     return FALSE;
-  if (!get_flag (entry, "exclusive") || !service_member_is_active (root) || has_permit (pass, entry))
+  if (!cluster_lookup_flag (entry, "exclusive") || !service_member_is_active (root) || has_permit (pass, entry))
     return TRUE;
   pass->is_incomplete = TRUE;
   return FALSE;
@@ -105,7 +97,7 @@ add_restored (Pass *pass, GVariant *entry)
   g_autoptr (GVariant) properties = g_variant_lookup_value (entry, "properties", G_VARIANT_TYPE_VARDICT);
   g_autoptr (GPtrArray) names = service_set_new ();
 
-  if (properties != NULL && get_flag (entry, "ran-here"))
+  if (properties != NULL && cluster_lookup_flag (entry, "ran-here"))
     add_all (names, properties, "BootUnits");
   for (guint i = 0; i < names->len; i++)
     {
@@ -123,8 +115,8 @@ add_guard (Pass *pass, GVariant *entry, const ServiceMember *member)
   g_autofree char *opening = NULL, *exception = NULL;
   const char *id = "";
 
-  guard->is_listed |= !get_flag (entry, "free") && member->is_started && service_enable_is_possible (member);
-  if (!get_flag (entry, "exclusive"))
+  guard->is_listed |= !cluster_lookup_flag (entry, "free") && member->is_started && service_enable_is_possible (member);
+  if (!cluster_lookup_flag (entry, "exclusive"))
     return;
   g_variant_lookup (entry, "id", "&s", &id);
   opening = g_strconcat (id, CLUSTER_GUARD_OPEN, NULL);

@@ -11,6 +11,7 @@
 #include "address-place.h"
 #include "address-probe.h"
 #include "cluster-error.h"
+#include "cluster-reply.h"
 
 /* The subnet that an entry tells of, as 192.0.2.0/24 */
 static char *
@@ -24,17 +25,6 @@ describe_subnet (const AddressEntry *entry)
     bytes[bit / 8] &= (guint8) ~(0x80 >> (bit % 8));
   inet_ntop (entry->family, bytes, text, sizeof text);
   return g_strdup_printf ("%s/%u", text, entry->prefix);
-}
-
-static void
-add_choice (GVariantBuilder *choices,
-            const char      *value,
-            const char      *description)
-{
-  g_variant_builder_open (choices, G_VARIANT_TYPE_VARDICT);
-  g_variant_builder_add (choices, "{sv}", "value", g_variant_new_string (value));
-  g_variant_builder_add (choices, "{sv}", "description", g_variant_new_string (description));
-  g_variant_builder_close (choices);
 }
 
 static void
@@ -52,7 +42,7 @@ add_interface (GVariantBuilder   *choices,
       if (subnet != NULL)
         g_string_append_printf (description, ", %s", subnet);
     }
-  add_choice (choices, link->name, description->str);
+  cluster_reply_add_choice (choices, link->name, description->str);
 }
 
 static void
@@ -68,7 +58,7 @@ add_subnets (GVariantBuilder   *choices,
       if (entry->index != link->index || entry->prefix >= (entry->family == AF_INET ? 31 : 127))
         continue;
       subnet = describe_subnet (entry);
-      add_choice (choices, subnet, link->name);
+      cluster_reply_add_choice (choices, subnet, link->name);
     }
 }
 

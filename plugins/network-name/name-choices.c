@@ -7,20 +7,10 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-reply.h"
 #include "cluster-review-private.h"
 #include "name-choices.h"
 #include "name-query.h"
-
-static void
-add_choice (GVariantBuilder *choices,
-            const char      *value,
-            const char      *description)
-{
-  g_variant_builder_open (choices, G_VARIANT_TYPE_VARDICT);
-  g_variant_builder_add (choices, "{sv}", "value", g_variant_new_string (value));
-  g_variant_builder_add (choices, "{sv}", "description", g_variant_new_string (description));
-  g_variant_builder_close (choices);
-}
 
 /* The second words of the lines of /etc/resolv.conf that begin with @keyword */
 static void
@@ -42,7 +32,7 @@ add_from_resolver (GVariantBuilder *choices,
         continue;
       for (guint j = 1; words[j] != NULL; j++)
         if (*words[j] != '\0')
-          add_choice (choices, words[j], description);
+          cluster_reply_add_choice (choices, words[j], description);
     }
 }
 
@@ -79,31 +69,13 @@ name_choices_list (GVariant  *input,
   return CLUSTER_RESOURCE_DONE;
 }
 
-static void G_GNUC_PRINTF (3, 4)
-add_problem (GVariantBuilder *problems,
-             const char      *property,
-             const char      *format,
-             ...)
-{
-  g_autofree char *message = NULL;
-  va_list arguments;
-
-  va_start (arguments, format);
-  message = g_strdup_vprintf (format, arguments);
-  va_end (arguments);
-  g_variant_builder_open (problems, G_VARIANT_TYPE_VARDICT);
-  g_variant_builder_add (problems, "{sv}", "property", g_variant_new_string (property));
-  g_variant_builder_add (problems, "{sv}", "message", g_variant_new_string (message));
-  g_variant_builder_close (problems);
-}
-
 static void
 check_file (GVariantBuilder *problems,
             const char      *property,
             const char      *path)
 {
   if (path != NULL && access (path, R_OK) < 0)
-    add_problem (problems, property, _("cannot read '%s' on this node: %s"), path, g_strerror (errno));
+    cluster_reply_add_problem (problems, property, _("cannot read '%s' on this node: %s"), path, g_strerror (errno));
 }
 
 /* Returns @path (nullable), unless @review (nullable) need not find it. */
@@ -121,7 +93,7 @@ check_installed (GVariantBuilder *problems, const NameOptions *options, ClusterR
   check_file (problems, "KeyFile", get_expected (review, options->key_file));
   check_file (problems, "Keytab", get_expected (review, options->keytab));
   if (options->name != NULL && program == NULL)
-    add_problem (problems, "Publish", _("nsupdate is not installed on this node; install bind9-dnsutils"));
+    cluster_reply_add_problem (problems, "Publish", _("nsupdate is not installed on this node; install bind9-dnsutils"));
 }
 
 void
@@ -154,7 +126,7 @@ check_here (GVariantBuilder   *problems,
   addresses = name_query_addresses (options, NULL, &error);
   if (addresses == NULL)
     {
-      add_problem (problems, "Server", "%s", error->message);
+      cluster_reply_add_problem (problems, "Server", "%s", error->message);
       return;
     }
   *is_free = *addresses == NULL || name_query_is_same (options, addresses);
@@ -179,7 +151,7 @@ answer_problems (GVariant  *input,
   GVariantDict answer;
 
   if (options == NULL)
-    add_problem (&problems, property, "%s", error->message);
+    cluster_reply_add_problem (&problems, property, "%s", error->message);
   else if (is_local)
     check_here (&problems, options, &is_free, &message);
   g_variant_dict_init (&answer, NULL);

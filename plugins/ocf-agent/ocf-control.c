@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-reply.h"
 #include "ocf-action.h"
 #include "ocf-catalog.h"
 #include "ocf-control.h"
@@ -174,24 +175,6 @@ describe (GVariant  *input,
   return CLUSTER_RESOURCE_DONE;
 }
 
-static void G_GNUC_PRINTF (3, 4)
-report (GVariantBuilder *problems,
-        const char      *property,
-        const char      *format,
-        ...)
-{
-  g_autofree char *message = NULL;
-  va_list arguments;
-
-  va_start (arguments, format);
-  message = g_strdup_vprintf (format, arguments);
-  va_end (arguments);
-  g_variant_builder_open (problems, G_VARIANT_TYPE_VARDICT);
-  g_variant_builder_add (problems, "{sv}", "property", g_variant_new_string (property));
-  g_variant_builder_add (problems, "{sv}", "message", g_variant_new_string (message));
-  g_variant_builder_close (problems);
-}
-
 static gboolean
 has_choice (const OcfParameter *parameter,
             const char         *value)
@@ -217,11 +200,11 @@ check_value (GVariantBuilder    *problems,
              const char         *value)
 {
   if (parameter->choices != NULL && !has_choice (parameter, value))
-    report (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be one of %s"), parameter->name, value, parameter->choices);
+    cluster_reply_add_problem (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be one of %s"), parameter->name, value, parameter->choices);
   else if (g_strcmp0 (parameter->type, "boolean") == 0 && !is_boolean (value))
-    report (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be true or false"), parameter->name, value);
+    cluster_reply_add_problem (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be true or false"), parameter->name, value);
   else if (g_strcmp0 (parameter->type, "integer") == 0 && !g_ascii_string_to_signed (value, 10, G_MININT64, G_MAXINT64, NULL, NULL))
-    report (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be an integer"), parameter->name, value);
+    cluster_reply_add_problem (problems, "Parameters", _("parameter '%s' is '%.64s'; it must be an integer"), parameter->name, value);
 }
 
 static void
@@ -238,7 +221,7 @@ check_parameters (GVariantBuilder   *problems,
       const OcfParameter *parameter = g_ptr_array_index (metadata->parameters, i);
 
       if (parameter->is_required && (parameters == NULL || !g_variant_lookup (parameters, parameter->name, "&s", &value)))
-        report (problems, "Parameters", _("parameter '%s' is required: %s"), parameter->name,
+        cluster_reply_add_problem (problems, "Parameters", _("parameter '%s' is required: %s"), parameter->name,
                 parameter->shortdesc != NULL ? parameter->shortdesc : "");
     }
   if (parameters == NULL)
@@ -252,7 +235,7 @@ check_parameters (GVariantBuilder   *problems,
         check_value (problems, parameter, value);
       /* Agents read some that they do not describe, all of the library's among them. */
       else if (!g_str_equal (name, "trace_ra") && !g_str_equal (name, "trace_file") && !g_str_has_prefix (name, "OCF_CHECK_LEVEL"))
-        report (problems, "Parameters", _("the agent has no parameter '%s'"), name);
+        cluster_reply_add_problem (problems, "Parameters", _("the agent has no parameter '%s'"), name);
     }
 }
 
@@ -279,13 +262,13 @@ ask_agent (GVariantBuilder   *problems,
 
   if (!ocf_catalog_execute (&call, &result, &error))
     {
-      report (problems, "Agent", "%s", error->message);
+      cluster_reply_add_problem (problems, "Agent", "%s", error->message);
       return;
     }
   if (result.exit_code == OCF_SUCCESS || result.exit_code == OCF_ERR_UNIMPLEMENTED)
     return;
   reason = ocf_action_get_reason (result.errors);
-  report (problems, "Parameters", _("the agent's validation failed: %s%s%s"), ocf_action_describe ((OcfExit) result.exit_code), *reason != '\0' ? ": " : "", reason);
+  cluster_reply_add_problem (problems, "Parameters", _("the agent's validation failed: %s%s%s"), ocf_action_describe ((OcfExit) result.exit_code), *reason != '\0' ? ": " : "", reason);
 }
 
 /* A caller that knows the resource's group says whether the resource can be promoted there. */
@@ -354,18 +337,18 @@ find_problems (GVariantBuilder *problems,
 
   if (metadata == NULL || !check_group (input, identity, metadata, parameters, &error))
     {
-      report (problems, "Agent", "%s", error->message);
+      cluster_reply_add_problem (problems, "Agent", "%s", error->message);
       return;
     }
   if (!ocf_environment_check_parameters (parameters, &error))
     {
-      report (problems, "Parameters", "%s", error->message);
+      cluster_reply_add_problem (problems, "Parameters", "%s", error->message);
       return;
     }
   if (is_local && g_str_equal (identity->type, "storage-mon"))
-    report (problems, "Agent", _("agent '%s' reports only to Pacemaker, so a disk failure does not cause a failover; use a physical-disk resource"), identity->text);
+    cluster_reply_add_problem (problems, "Agent", _("agent '%s' reports only to Pacemaker, so a disk failure does not cause a failover; use a physical-disk resource"), identity->text);
   if (is_local && (g_str_equal (identity->type, "rabbitmq-server-ha") || g_str_has_prefix (identity->type, "azure-events")))
-    report (problems, "Agent", _("agent '%s' works only with Pacemaker's own tools"), identity->text);
+    cluster_reply_add_problem (problems, "Agent", _("agent '%s' works only with Pacemaker's own tools"), identity->text);
   check_parameters (problems, metadata, parameters);
   if (is_local && !identity->is_lsb)
     g_free (find_storage_problems (problems, identity, input));
@@ -403,9 +386,9 @@ validate_syntax (GVariant  *input,
   if (identity != NULL && g_variant_lookup (input, "promotable", "b", NULL))
     metadata = ocf_catalog_get_since (identity, 0, NULL);
   if (identity == NULL || (metadata != NULL && !check_group (input, identity, metadata, parameters, &agent_error)))
-    report (&problems, "Agent", "%s", agent_error->message);
+    cluster_reply_add_problem (&problems, "Agent", "%s", agent_error->message);
   if (!ocf_environment_check_parameters (parameters, &parameter_error))
-    report (&problems, "Parameters", "%s", parameter_error->message);
+    cluster_reply_add_problem (&problems, "Parameters", "%s", parameter_error->message);
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", g_variant_builder_end (&problems)));
   return CLUSTER_RESOURCE_DONE;
 }

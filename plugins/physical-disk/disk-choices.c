@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-reply.h"
 #include "disk-choices.h"
 #include "disk-options.h"
 #include "disk-persist.h"
@@ -179,24 +180,6 @@ disk_choices_list (GVariant  *input,
   return CLUSTER_RESOURCE_DONE;
 }
 
-static void G_GNUC_PRINTF (3, 4)
-add_problem (GVariantBuilder *problems,
-             const char      *property,
-             const char      *format,
-             ...)
-{
-  g_autofree char *message = NULL;
-  va_list arguments;
-
-  va_start (arguments, format);
-  message = g_strdup_vprintf (format, arguments);
-  va_end (arguments);
-  g_variant_builder_open (problems, G_VARIANT_TYPE_VARDICT);
-  g_variant_builder_add (problems, "{sv}", "property", g_variant_new_string (property));
-  g_variant_builder_add (problems, "{sv}", "message", g_variant_new_string (message));
-  g_variant_builder_close (problems);
-}
-
 static void
 check_reservation (GVariantBuilder   *problems,
                    const DiskOptions *options)
@@ -209,11 +192,11 @@ check_reservation (GVariantBuilder   *problems,
     disk_topology_read (&topology, device);
   program = g_find_program_in_path (disk_persist_get_program (topology.is_multipath));
   if (program == NULL && g_str_equal (options->reservation, "scsi"))
-    add_problem (problems, "Reservation", "%s",
+    cluster_reply_add_problem (problems, "Reservation", "%s",
                  topology.is_multipath ? _("mpathpersist is not installed on this node; install multipath-tools")
                                        : _("sg_persist is not installed on this node; install sg3-utils"));
   if (topology.is_shared && !g_str_equal (options->reservation, "none"))
-    add_problem (problems, "Path", _("'%s' is a partition or volume, and only a whole disk can be reserved; set Path to the disk, or Reservation to 'none'"),
+    cluster_reply_add_problem (problems, "Path", _("'%s' is a partition or volume, and only a whole disk can be reserved; set Path to the disk, or Reservation to 'none'"),
                  options->path);
 }
 
@@ -226,17 +209,17 @@ check_here (GVariantBuilder   *problems,
   check_reservation (problems, options);
   if (stat (options->path, &info) < 0)
     {
-      add_problem (problems, "Path", _("'%s' is not available on this node: %s"), options->path, g_strerror (errno));
+      cluster_reply_add_problem (problems, "Path", _("'%s' is not available on this node: %s"), options->path, g_strerror (errno));
       return;
     }
   if (!S_ISBLK (info.st_mode) && !S_ISREG (info.st_mode))
-    add_problem (problems, "Path", _("'%s' is not a block device or a regular file"), options->path);
+    cluster_reply_add_problem (problems, "Path", _("'%s' is not a block device or a regular file"), options->path);
   if (!S_ISBLK (info.st_mode))
     return;
   if (g_str_has_prefix (options->path, "/dev/sd") || g_str_has_prefix (options->path, "/dev/vd"))
-    add_problem (problems, "Path", _("'%s' may refer to a different disk after a reboot; use the disk's name in /dev/disk/by-id"), options->path);
+    cluster_reply_add_problem (problems, "Path", _("'%s' may refer to a different disk after a reboot; use the disk's name in /dev/disk/by-id"), options->path);
   if (disk_topology_is_in_use (options->path))
-    add_problem (problems, "Path", _("'%s' is in use on this node; check for mounts, RAID, LVM or swap on it"), options->path);
+    cluster_reply_add_problem (problems, "Path", _("'%s' is in use on this node; check for mounts, RAID, LVM or swap on it"), options->path);
 }
 
 static ClusterResourceResult
@@ -251,7 +234,7 @@ answer_problems (GVariant  *input,
 
   g_variant_lookup (input, "Path", "&s", &path);
   if (options == NULL)
-    add_problem (&problems, g_path_is_absolute (path) ? "Reservation" : "Path", "%s", error->message);
+    cluster_reply_add_problem (&problems, g_path_is_absolute (path) ? "Reservation" : "Path", "%s", error->message);
   else if (is_local)
     check_here (&problems, options);
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", g_variant_builder_end (&problems)));

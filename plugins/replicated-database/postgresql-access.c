@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-lookup.h"
 #include "postgresql-access.h"
 #include "postgresql-clients.h"
 #include "postgresql-rules.h"
@@ -26,12 +27,6 @@
   "local all postgres peer" POSTGRESQL_MARK "\nlocal all all reject" POSTGRESQL_MARK                                   \
   "\nhost all all all reject" POSTGRESQL_MARK "\n"
 
-static int
-compare_addresses (const void *a, const void *b)
-{
-  return strcmp (*(char *const *) a, *(char *const *) b);
-}
-
 static void
 append_nodes (PostgresqlServer *self, GString *text)
 {
@@ -42,7 +37,7 @@ append_nodes (PostgresqlServer *self, GString *text)
       g_auto (GStrv) addresses = cluster_resource_dup_node_addresses (self->base.resource, nodes[i]);
 
       /* The file must not change when a network fails. */
-      qsort (addresses, g_strv_length (addresses), sizeof *addresses, compare_addresses);
+      qsort (addresses, g_strv_length (addresses), sizeof *addresses, cluster_compare_strings);
       for (char **address = addresses; *address != NULL; address++)
         if (g_hostname_is_ip_address (*address))
           g_string_append_printf (text,

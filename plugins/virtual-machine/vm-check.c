@@ -5,6 +5,7 @@
 #include <linux/magic.h>
 #include <sys/vfs.h>
 
+#include "cluster-lookup.h"
 #include "cluster-reach.h"
 #include "vm-check.h"
 #include "vm-disks.h"
@@ -21,14 +22,6 @@ get_text (GVariant *input, const char *key, const char *fallback)
   const char *text;
 
   return g_variant_lookup (input, key, "&s", &text) && *text != '\0' ? text : fallback;
-}
-
-static gboolean
-get_flag (GVariant *input, const char *key)
-{
-  gboolean flag;
-
-  return g_variant_lookup (input, key, "b", &flag) && flag;
 }
 
 static void
@@ -195,7 +188,7 @@ check_devices (VmCheck *self)
   g_autofree char *text = devices != NULL ? g_strconcat ("<domain>", devices, os != NULL ? os : "", "</domain>", NULL)
                                           : g_strdup (self->definition);
 
-  if (self->is_migration || !get_flag (self->input, "may-be-absent"))
+  if (self->is_migration || !cluster_lookup_flag (self->input, "may-be-absent"))
     {
       vm_check_storage (self, text);
       vm_check_consoles (self, text);
@@ -263,7 +256,7 @@ check_hypervisor (VmCheck *self, gboolean is_source)
   self->definition = find_definition (self);
   if (self->definition == NULL)
     return;
-  if (is_source || get_flag (self->input, "can-migrate"))
+  if (is_source || cluster_lookup_flag (self->input, "can-migrate"))
     check_departure (self, is_source);
   if (is_source)
     return;

@@ -6,6 +6,7 @@
 
 #include "cluster-command.h"
 #include "cluster-error.h"
+#include "cluster-lookup.h"
 #include "cluster-resource-private.h"
 #include "vm-disks.h"
 
@@ -33,15 +34,6 @@ typedef struct
   Verdict verdict;
   char *reason;
 } Search;
-
-static const char *
-get_text (GVariant *values, const char *key)
-{
-  const char *text = "";
-
-  g_variant_lookup (values, key, "&s", &text);
-  return text;
-}
 
 /* Consumes @reason. */
 static void
@@ -75,10 +67,12 @@ describe_use (const VmDisk *disk, VmDiskUse other_use, const char *guest, const 
 static void
 search_guest (Search *self, GVariant *node, GVariant *guest)
 {
-  const char *name = get_text (guest, "name"), *uuid = get_text (guest, "uuid"), *where = get_text (node, "name");
-  const char *starter = get_text (guest, "starter");
-  gboolean is_past = g_str_equal (get_text (node, "state"), "remembered"), is_same = g_strcmp0 (uuid, self->uuid) == 0;
-  gboolean is_silent = g_str_equal (get_text (node, "state"), "silent");
+  const char *name = cluster_lookup_text (guest, "name"), *uuid = cluster_lookup_text (guest, "uuid"),
+             *where = cluster_lookup_text (node, "name");
+  const char *starter = cluster_lookup_text (guest, "starter");
+  gboolean is_past = g_str_equal (cluster_lookup_text (node, "state"), "remembered"),
+           is_same = g_strcmp0 (uuid, self->uuid) == 0;
+  gboolean is_silent = g_str_equal (cluster_lookup_text (node, "state"), "silent");
   g_autoptr (GVariant) others = g_variant_lookup_value (guest, "disks", G_VARIANT_TYPE (VM_DISKS_TYPE));
   VmDiskUse use;
   const VmDisk *disk = others != NULL ? vm_disks_find_conflict (self->disks, others, &use) : NULL;
@@ -112,8 +106,8 @@ search (Search *self, GVariant *nodes)
       g_autoptr (GVariant) node = g_variant_get_child_value (nodes, i);
       g_autoptr (GVariant) guests = g_variant_lookup_value (node, "guests", G_VARIANT_TYPE ("aa{sv}"));
 
-      if (g_str_equal (get_text (node, "state"), "unknown"))
-        conclude (self, VERDICT_UNKNOWN, g_strdup (get_text (node, "message")));
+      if (g_str_equal (cluster_lookup_text (node, "state"), "unknown"))
+        conclude (self, VERDICT_UNKNOWN, g_strdup (cluster_lookup_text (node, "message")));
       for (gsize j = 0; guests != NULL && j < g_variant_n_children (guests); j++)
         {
           g_autoptr (GVariant) guest = g_variant_get_child_value (guests, j);

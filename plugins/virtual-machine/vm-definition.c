@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-lookup.h"
 #include "vm-definition.h"
 #include "vm-xml.h"
 
@@ -66,19 +67,13 @@ list_keys (const VmDefinition *self)
   return keys;
 }
 
-static int
-compare_keys (gconstpointer first, gconstpointer second)
-{
-  return strcmp (*(const char *const *) first, *(const char *const *) second);
-}
-
 static char *
 compute_digest (const VmDefinition *self, const char *text)
 {
   g_autoptr (GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
   g_autoptr (GPtrArray) keys = list_keys (self);
 
-  g_ptr_array_sort (keys, compare_keys);
+  g_ptr_array_sort (keys, cluster_compare_strings);
   g_checksum_update (checksum, (const guchar *) text, -1);
   for (guint i = 0; i < keys->len; i++)
     g_checksum_update (checksum, keys->pdata[i], (gssize) strlen (keys->pdata[i]) + 1);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-lookup.h"
 #include "cs-demo-control.h"
 #include "cs-demo-guests.h"
 #include "cs-observation.h"
@@ -71,23 +72,13 @@ static const struct
   { "/usr/bin", "wiki", 0755, 91424 }, { "/usr/local", "lib", 0, 0 }, { "/usr/local/lib", "reports", 0755, 5120 },
 };
 
-static const char *
-get_text (GVariant   *input,
-          const char *name)
-{
-  const char *text = "";
-
-  g_variant_lookup (input, name, "&s", &text);
-  return text;
-}
-
 static GVariant *
 list_choices (const char *type,
               GVariant   *input,
               guint32     node)
 {
   g_auto(GVariantBuilder) list = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-  const char *property = get_text (input, "property");
+  const char *property = cluster_lookup_text (input, "property");
 
   for (guint i = 0; i < G_N_ELEMENTS (choices); i++)
     {
@@ -119,7 +110,7 @@ is_strange (GInetAddress *address)
 static GVariant *
 check_address (GVariant *input)
 {
-  const char *text = get_text (input, "Address"), *interface = g_str_has_prefix (text, "198.") ? "eth1" : "eth0";
+  const char *text = cluster_lookup_text (input, "Address"), *interface = g_str_has_prefix (text, "198.") ? "eth1" : "eth0";
   g_autoptr(GInetAddress) address = g_inet_address_new_from_string (text);
   gboolean is_free = address != NULL && !is_strange (address);
   g_autofree char *message = NULL;
@@ -138,7 +129,7 @@ check_address (GVariant *input)
 static GVariant *
 check_command (GVariant *input)
 {
-  const char *command = get_text (input, "CommandLine");
+  const char *command = cluster_lookup_text (input, "CommandLine");
   g_autofree char *program = g_strndup (command, strcspn (command, " "));
   g_autofree char *problem = g_strdup_printf (_("program '%.256s' was not found on this node; install it or use its absolute path"), program);
 
@@ -152,7 +143,7 @@ list_files (GVariant  *input,
             GError   **error)
 {
   g_auto(GVariantBuilder) list = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-  const char *directory = get_text (input, "directory");
+  const char *directory = cluster_lookup_text (input, "directory");
   guint n_files = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (files); i++)
@@ -192,7 +183,7 @@ cs_demo_control (const char  *type,
     return g_variant_new ("a{sv}", NULL);
   if (g_str_equal (verb, CS_OBSERVE_REQUEST))
     return g_variant_new_parsed ("{'result': <%u>, 'message': <''>}", CS_REQUEST_PASSED);
-  if (g_str_equal (verb, "choices") && g_str_equal (get_text (input, "property"), "Domain"))
+  if (g_str_equal (verb, "choices") && g_str_equal (cluster_lookup_text (input, "property"), "Domain"))
     return cs_demo_guests_list_choices ();
   if (g_str_equal (verb, "choices"))
     return list_choices (type, input, node);

@@ -5,21 +5,12 @@
 
 #include "cluster-error.h"
 #include "cluster-fence-agents.h"
+#include "cluster-lookup.h"
 #include "cs-fence-check.h"
 #include "cs-fence-device.h"
 #include "cs-fence-schema.h"
 
 /* Parameters of a fence device, held against those that its agent declares. No error repeats a value: it may be a secret. */
-
-static const char *
-text_of (GVariant   *row,
-         const char *key)
-{
-  const char *text = "";
-
-  g_variant_lookup (row, key, "&s", &text);
-  return text;
-}
 
 static gboolean
 is_required (GVariant *row)
@@ -38,7 +29,7 @@ find_row (GVariant   *rows,
     {
       g_autoptr(GVariant) row = g_variant_get_child_value (rows, i);
 
-      if (g_str_equal (text_of (row, "name"), name) || g_str_equal (text_of (row, "obsoletes"), name))
+      if (g_str_equal (cluster_lookup_text (row, "name"), name) || g_str_equal (cluster_lookup_text (row, "obsoletes"), name))
         return g_steal_pointer (&row);
     }
   return NULL;
@@ -49,7 +40,7 @@ static const char *
 other_name_of (GVariant   *row,
                const char *name)
 {
-  return text_of (row, g_str_equal (text_of (row, "name"), name) ? "obsoletes" : "name");
+  return cluster_lookup_text (row, g_str_equal (cluster_lookup_text (row, "name"), name) ? "obsoletes" : "name");
 }
 
 static gboolean
@@ -101,7 +92,7 @@ check_value (const char  *agent,
              GVariant    *value,
              GError     **error)
 {
-  const char *type = text_of (row, "type");
+  const char *type = cluster_lookup_text (row, "type");
   g_autofree char *text = cs_fence_device_to_parameter (value);
   g_autoptr(GVariant) meant = text != NULL ? cs_fence_schema_parse (type, text) : NULL;
 
@@ -216,8 +207,8 @@ cs_fence_check_complete (const char  *agent,
     {
       g_autoptr(GVariant) row = g_variant_get_child_value (rows, i);
 
-      if (is_required (row) && !is_given (present, values, text_of (row, "name")) && !is_given (present, values, text_of (row, "obsoletes")))
-        g_string_append_printf (missing, "%s%s", missing->len > 0 ? ", " : "", text_of (row, "name"));
+      if (is_required (row) && !is_given (present, values, cluster_lookup_text (row, "name")) && !is_given (present, values, cluster_lookup_text (row, "obsoletes")))
+        g_string_append_printf (missing, "%s%s", missing->len > 0 ? ", " : "", cluster_lookup_text (row, "name"));
     }
   if (missing->len == 0)
     return TRUE;

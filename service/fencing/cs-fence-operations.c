@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cluster-fence-agents.h"
+#include "cluster-lookup.h"
 #include "cluster-run.h"
 #include "cs-fence-agent.h"
 #include "cs-fence-device.h"
@@ -295,13 +296,6 @@ describe (Request         *self,
   return g_variant_dict_end (&result);
 }
 
-static int
-compare_names (gconstpointer a,
-               gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
-}
-
 /* None is run for it: a package brings eighty. */
 static GVariant *
 list_agents (const char  *folder,
@@ -320,7 +314,7 @@ list_agents (const char  *folder,
       if (agent != NULL && cluster_fence_agent_cuts_power (name) && cluster_fence_agent_get_proof (name) != CLUSTER_FENCE_PROOF_DUMMY)
         g_ptr_array_add (names, g_strdup (name));
     }
-  g_ptr_array_sort (names, compare_names);
+  g_ptr_array_sort (names, cluster_compare_strings);
   return g_variant_new_parsed ("{'agents': <%@as>}", g_variant_new_strv ((const char *const *) names->pdata, names->len));
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-lookup.h"
 #include "cs-attributes.h"
 #include "cs-key.h"
 
@@ -165,12 +166,6 @@ add_name_cb (const char *key, GVariant *value, guint64 revision, gpointer user_d
   return TRUE;
 }
 
-static int
-compare_names (gconstpointer a, gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
-}
-
 /* Returns: (transfer full) (element-type utf8): the sorted names of the attributes that are set or damped */
 GPtrArray *
 cs_attributes_list_names (CsModel *model, const char *node)
@@ -191,7 +186,7 @@ cs_attributes_list_names (CsModel *model, const char *node)
   g_hash_table_iter_init (&iter, seen);
   while (g_hash_table_iter_next (&iter, &name, NULL))
     g_ptr_array_add (names, g_strdup (name));
-  g_ptr_array_sort (names, compare_names);
+  g_ptr_array_sort (names, cluster_compare_strings);
   return names;
 }
 

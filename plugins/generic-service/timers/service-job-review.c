@@ -5,6 +5,7 @@
 #include <grp.h>
 #include <pwd.h>
 
+#include "cluster-lookup.h"
 #include "cluster-review-private.h"
 #include "service-bus.h"
 #include "service-job-review.h"
@@ -27,15 +28,6 @@ lacks_account (const char *name, gboolean is_group)
   return getpwnam_r (name, &user, buffer, ENTRY_SIZE, &found_user) == 0 && found_user == NULL;
 }
 
-static const char *
-get_text (GVariant *settings, const char *name)
-{
-  const char *text = "";
-
-  g_variant_lookup (settings, name, "&s", &text);
-  return text;
-}
-
 /* Whether systemd creates or mounts directories for the job, which may include its working directory. */
 static gboolean
 has_own_directories (GVariant *settings)
@@ -51,14 +43,15 @@ has_own_directories (GVariant *settings)
       if (list != NULL && g_variant_n_children (list) > 0)
         return TRUE;
     }
-  return *get_text (settings, "RootDirectory") != '\0' || *get_text (settings, "RootImage") != '\0';
+  return *cluster_lookup_text (settings, "RootDirectory") != '\0'
+         || *cluster_lookup_text (settings, "RootImage") != '\0';
 }
 
 static void
 check_settings (const char *job, GVariant *settings, ClusterReview *review)
 {
-  const char *user = get_text (settings, "User"), *group = get_text (settings, "Group");
-  const char *directory = get_text (settings, "WorkingDirectory");
+  const char *user = cluster_lookup_text (settings, "User"), *group = cluster_lookup_text (settings, "Group");
+  const char *directory = cluster_lookup_text (settings, "WorkingDirectory");
   gboolean is_dynamic = FALSE;
 
   g_variant_lookup (settings, "DynamicUser", "b", &is_dynamic);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-lookup.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
 #include "cluster-run.h"
@@ -229,21 +230,12 @@ change_accounts (const Step *step, GError **error)
   return g_variant_new ("a{sv}", NULL);
 }
 
-static const char *
-get_text (GVariant *dictionary, const char *key)
-{
-  const char *text = "";
-
-  g_variant_lookup (dictionary, key, "&s", &text);
-  return text;
-}
-
 /* Makes the request of a health check whose default host is `address`. */
 static GVariant *
 make_request (const Step *step, GError **error)
 {
-  g_autoptr (CsHealthUrl) url =
-    cs_health_url_parse (get_text (step->input, "check"), get_text (step->input, "address"), error);
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (cluster_lookup_text (step->input, "check"),
+                                                     cluster_lookup_text (step->input, "address"), error);
   g_autofree char *message = NULL, *valid = NULL;
 
   if (url == NULL)
@@ -275,7 +267,7 @@ run_check (const Step *step, GError **error)
   g_auto (ClusterRunResult) result = { 0 };
   g_auto (GStrv) argv = NULL;
 
-  if (!g_shell_parse_argv (get_text (step->input, "check"), NULL, &argv, error)
+  if (!g_shell_parse_argv (cluster_lookup_text (step->input, "check"), NULL, &argv, error)
       || !run_beside (step, argv, CHECK_MS, &result, error))
     return NULL;
   if (result.status == 0)
@@ -294,7 +286,7 @@ run_systemctl (const Step *step, GError **error)
   g_autofree const char **units = NULL;
   g_auto (GStrv) argv = NULL;
 
-  g_strv_builder_add_many (builder, "systemctl", "--quiet", "--", get_text (step->input, "verb"), NULL);
+  g_strv_builder_add_many (builder, "systemctl", "--quiet", "--", cluster_lookup_text (step->input, "verb"), NULL);
   if (g_variant_lookup (step->input, "units", "^a&s", &units))
     g_strv_builder_addv (builder, units);
   argv = g_strv_builder_end (builder);
@@ -302,8 +294,8 @@ run_systemctl (const Step *step, GError **error)
     return NULL;
   if (result.status == 0)
     return g_variant_new ("a{sv}", NULL);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, "systemctl %s: %s", get_text (step->input, "verb"),
-               g_strstrip (result.errors));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, "systemctl %s: %s",
+               cluster_lookup_text (step->input, "verb"), g_strstrip (result.errors));
   return NULL;
 }
 
@@ -330,7 +322,7 @@ take_step (CsCall *call)
   g_autoptr (GVariant) config = g_variant_lookup_value (call->input, "config", G_VARIANT_TYPE_VARDICT);
   g_autoptr (GVariant) input = g_variant_lookup_value (call->input, "input", G_VARIANT_TYPE_VARDICT);
   g_autoptr (CsHostedSecrets) secrets = cs_hosted_secrets_new ();
-  const char *name = get_text (call->input, "step");
+  const char *name = cluster_lookup_text (call->input, "step");
 
   for (guint i = 0; config != NULL && input != NULL && i < G_N_ELEMENTS (steps); i++)
     if (g_str_equal (steps[i].name, name))

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-lookup.h"
 #include "cs-checkpoint-files.h"
 
 gboolean
@@ -90,13 +91,6 @@ cs_checkpoint_files_is_ignored (const char *name)
   return FALSE;
 }
 
-static int
-compare_names (gconstpointer a,
-               gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
-}
-
 typedef struct
 {
   const char *path;
@@ -142,7 +136,7 @@ visit_contents (Walk         *walk,
 
       g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (number), "%s: %s", directory->path, g_strerror (number));
     }
-  g_ptr_array_sort (names, compare_names);
+  g_ptr_array_sort (names, cluster_compare_strings);
   for (guint i = 0; ok && i < names->len; i++)
     {
       g_string_append (g_string_append_c (g_string_truncate (walk->path, length), '/'), names->pdata[i]);

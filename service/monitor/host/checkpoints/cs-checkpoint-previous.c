@@ -6,6 +6,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
+#include "cluster-lookup.h"
 #include "cs-checkpoint-files.h"
 #include "cs-checkpoint-merge.h"
 #include "cs-checkpoint-previous.h"
@@ -37,12 +38,6 @@ build_folder (const char *path)
   return g_strdup_printf ("%.*s.%s.before-cluster.d", (int) (name - path), path, name);
 }
 
-static int
-compare_names (gconstpointer first, gconstpointer second)
-{
-  return strcmp (*(const char *const *) first, *(const char *const *) second);
-}
-
 /* Returns the paths of the copies in @folder, oldest first. */
 static GPtrArray *
 list_copies (const char *folder)
@@ -54,7 +49,7 @@ list_copies (const char *folder)
   while (directory != NULL && (name = g_dir_read_name (directory)) != NULL)
     if (g_pattern_match_simple ("2*-*.*", name))
       g_ptr_array_add (copies, g_build_filename (folder, name, NULL));
-  g_ptr_array_sort (copies, compare_names);
+  g_ptr_array_sort (copies, cluster_compare_strings);
   return copies;
 }
 

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "cluster-added.h"
+#include "cluster-lookup.h"
 #include "cluster-node-lines.h"
 #include "cs-checkpoint-files.h"
 #include "cs-configuration-files.h"
@@ -132,12 +133,6 @@ note_error (CsConfigurationFiles *self, const char *path)
     }
 }
 
-static int
-compare_names (gconstpointer a, gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
-}
-
 static GPtrArray *
 list_directory (CsConfigurationFiles *self, const char *path)
 {
@@ -150,7 +145,7 @@ list_directory (CsConfigurationFiles *self, const char *path)
   while (directory != NULL && paths->len <= CS_CONFIGURATION_FILES_MAX && (name = g_dir_read_name (directory)) != NULL)
     if (!is_leftover (name))
       g_ptr_array_add (paths, g_build_filename (path, name, NULL));
-  g_ptr_array_sort (paths, compare_names);
+  g_ptr_array_sort (paths, cluster_compare_strings);
   return paths;
 }
 
