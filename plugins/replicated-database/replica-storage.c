@@ -17,7 +17,6 @@
 /* A log grows in steps of 16 MiB, which is more than 5 % of a small file system. */
 #define LEAST_FREE_BYTES (64 << 20)
 /* How long the leftovers of an ordinary failover are a problem. */
-#define WARNING_TIME G_TIME_SPAN_DAY
 
 static gboolean
 has_suffix (gconstpointer path, gconstpointer suffix)
@@ -179,14 +178,6 @@ replica_storage_is_writable (ReplicaServer *server)
     if (statvfs (places->pdata[i], &status) == 0 ? (status.f_flag & ST_RDONLY) != 0 : errno == EIO)
       return FALSE;
   return TRUE;
-}
-
-gboolean
-replica_storage_is_recent (const char *directory, const char *name)
-{
-  g_autofree char *path = g_build_filename (directory, name, NULL);
-
-  return g_get_real_time () - (gint64) replica_file_get_time (path) < WARNING_TIME;
 }
 
 static char *

@@ -33,8 +33,6 @@ void replica_storage_report_space (ReplicaServer *server, GPtrArray *places);
 void replica_storage_delete (ReplicaServer *server, const char *path);
 /* FALSE if a file system with a part of the data is read-only or has shut down. */
 gboolean replica_storage_is_writable (ReplicaServer *server);
-/* Whether a file that a failover has left is new enough for a warning. */
-gboolean replica_storage_is_recent (const char *directory, const char *name);
 /* Records the @kind of whatever was set aside since @known was listed. */
 void replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover kind);
 gboolean replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLeftover kind);
