@@ -27,7 +27,7 @@ member_of (Team     *self,
   member->level = 1;
   member->generation = node->generation;
   member->can_host = node->engine == NULL || !cs_engine_is_shutting_down (node->engine);
-  member->can_probe = self->has_probes && !node->cannot_probe;
+  member->can_probe = self->has_probes;
   member->is_synced = node->has_met && !node->is_behind && (self->log == NULL || node->applied >= self->log->len || node->stall_until_us > self->now.steady_us);
   member->has_device = member->has_device_vote = self->device_wait_ms != 0;
   member->clock_us = node->ahead_us != 0 ? self->now.wall_us + node->ahead_us - self->now.steady_us : 0;

@@ -170,7 +170,6 @@ typedef struct
   guint notify_ms;       /* if not 0, notifications take so long, and fail */
   GVariant *deadlines;    /* (nullable): as its service has last set them in this boot */
   gboolean has_old_monitors; /* they know no deadlines */
-  gboolean cannot_probe;  /* like version 0.1 */
   gboolean is_mute;       /* its probes hang until this is reset */
   gboolean fails_probes;
   GHashTable *reviews;    /* resource id -> what its review finds here, CLUSTER_REVIEW_TYPE */
