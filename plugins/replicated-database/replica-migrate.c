@@ -16,9 +16,3 @@ replica_migrate_get_marker_fields (void)
 {
   return "state=intact";
 }
-
-char *
-replica_migrate_build_rewind_flag (const char *directory)
-{
-  return g_strconcat (directory, ".rewinding", NULL);
-}

@@ -9,5 +9,3 @@
 void replica_migrate_record (ReplicaRecord *record);
 /* Returns the fields of a marker that has only the database and the generation. */
 const char *replica_migrate_get_marker_fields (void);
-/* Returns the path of the file that stood for an unfinished rewind of the data @directory. */
-char *replica_migrate_build_rewind_flag (const char *directory);
