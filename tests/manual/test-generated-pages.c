@@ -10,6 +10,7 @@
 #include "cluster-plain-value.h"
 #include "cluster-setting.h"
 #include "cs-problem.h"
+#include "cs-traits.h"
 #include "cs-type-description.h"
 
 /*
@@ -24,6 +25,12 @@
 #define USUAL_TIMES                                                                                                    \
   "`LooksAlivePollIntervalMs=5s`, `IsAlivePollIntervalMs=1min`, `PendingTimeoutMs=3min`, `DeadlockTimeoutMs=5min`"
 #define HEADINGS "\n| Setting | Default | Values | Meaning |\n|---|---|---|---|\n"
+
+typedef struct
+{
+  const ClusterResourceTable *table;
+  gboolean can_be_safe; /* so that a new resource gets SafeWithoutFencing=auto */
+} Type;
 
 static const struct
 {
@@ -99,6 +106,8 @@ add_row (GString *page, const ClusterSetting *setting, guint flags)
   g_string_append_printf (page, "| `%s`%s | ", setting->name, flags & CLUSTER_PROPERTY_RESTART ? " (restart)" : "");
   if (flags & CLUSTER_PROPERTY_REQUIRED)
     g_string_append (page, "required ");
+  else if (g_str_equal (setting->name, CS_TRAIT_SAFE_WITHOUT_FENCING))
+    g_string_append (page, "[by type](#built-in-types) ");
   else if (*fallback != '\0')
     g_string_append_printf (page, "`%s` ", fallback);
   g_string_append_printf (page, "| %s | %s |\n", flags & CLUSTER_PROPERTY_SECRET ? "secret" : values,
@@ -121,11 +130,11 @@ add_common_settings (GString *page)
 }
 
 static void
-add_unusual_times (GString *page, const ClusterResourceTable *table)
+add_unusual_defaults (GString *page, const Type *type)
 {
   static const char *const times[] = { "LooksAlivePollIntervalMs", "IsAlivePollIntervalMs", "PendingTimeoutMs",
                                        "DeadlockTimeoutMs" };
-  g_autoptr (GVariant) description = g_variant_ref_sink (cs_type_description_from_table (table));
+  g_autoptr (GVariant) description = g_variant_ref_sink (cs_type_description_from_table (type->table));
   guint count = 0;
 
   for (gsize i = 0; i < G_N_ELEMENTS (times); i++)
@@ -137,17 +146,20 @@ add_unusual_times (GString *page, const ClusterResourceTable *table)
       if (strstr (USUAL_TIMES, setting) == NULL)
         g_string_append_printf (page, "%s %s", count++ == 0 ? ". Defaults:" : ",", setting);
     }
+  if (type->can_be_safe)
+    g_string_append_printf (page, "%s `SafeWithoutFencing=auto`", count == 0 ? ". Defaults:" : ",");
 }
 
 /* A row that the previous type has too is only named. */
 static void
-add_type (GString *page, const ClusterResourceTable *table)
+add_type (GString *page, const Type *type)
 {
+  const ClusterResourceTable *table = type->table;
   g_autofree char *previous = g_strdup (g_strrstr (page->str, "\n##"));
   g_autoptr (GString) shared = g_string_new ("");
 
   g_string_append_printf (page, "\n### %s\n\n%s", table->type_name, table->description);
-  add_unusual_times (page, table);
+  add_unusual_defaults (page, type);
   g_string_append (page, ".\n" HEADINGS);
   for (const ClusterPropertySpec *spec = table->properties; spec->name != NULL; spec++)
     {
@@ -184,16 +196,22 @@ load_module (GPtrArray *types, const char *descriptor)
     g_error ("%s", g_module_error ());
   g_module_make_resident (module);
   for (guint i = 0; names[i] != NULL; i++)
-    g_ptr_array_add (types, (gpointer) ((ClusterResourceStartup) startup) (names[i], CLUSTER_RESOURCE_ABI,
-                                                                           CLUSTER_RESOURCE_ABI, NULL));
+    {
+      Type *type = g_new (Type, 1);
+
+      type->table = ((ClusterResourceStartup) startup) (names[i], CLUSTER_RESOURCE_ABI, CLUSTER_RESOURCE_ABI, NULL);
+      type->can_be_safe = g_key_file_has_key (keys, "Traits", CS_TRAIT_SAFE_WITHOUT_FENCING, NULL);
+      g_ptr_array_add (types, type);
+    }
 }
 
 static void
 add_settings (GString *page, const GPtrArray *types)
 {
   add_common_settings (page);
-  g_string_append (page, "\n## Built-in types\n\n    cluster resource set RESOURCE NAME=VALUE\n\n"
-                         "Unless a type names other values, its defaults are " USUAL_TIMES ".\n");
+  g_string_append (page,
+                   "\n## Built-in types\n\n    cluster resource set RESOURCE NAME=VALUE\n\n"
+                   "Unless a type names other values, its defaults are " USUAL_TIMES " and `SafeWithoutFencing=no`.\n");
   for (guint i = 0; i < types->len; i++)
     add_type (page, types->pdata[i]);
 }
@@ -204,7 +222,7 @@ add_type_names (GString *page, const GPtrArray *types)
   g_string_append (page, "\n| Type | Purpose |\n|---|---|\n");
   for (guint i = 0; i < types->len; i++)
     {
-      const ClusterResourceTable *table = types->pdata[i];
+      const ClusterResourceTable *table = ((const Type *) types->pdata[i])->table;
 
       g_string_append_printf (page, "| [`%s`](settings.md#%s) | %s |\n", table->type_name, table->type_name,
                               table->description);
@@ -283,7 +301,7 @@ int
 main (int argc, char **argv)
 {
   gboolean write = argc > 1 && g_str_equal (argv[1], "--write"), is_current = TRUE;
-  g_autoptr (GPtrArray) types = g_ptr_array_new ();
+  g_autoptr (GPtrArray) types = g_ptr_array_new_with_free_func (g_free);
   char **arguments = argv + 1 + write;
 
   if (g_strv_length (arguments) < 2)
