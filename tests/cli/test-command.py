@@ -182,15 +182,20 @@ class Examples(ClusterCase):
     def test_what_the_manual_names_exists(self):
         verbs = {(verb["noun"], verb["verb"]) for verb in self.check_json("help")["items"]}
         examples = (SOURCE / "docs" / "man" / "cluster-examples.7").read_text().replace("\\-", "-").replace("\\(aq", "'")
-        pages = "".join((SOURCE / "docs" / name).read_text() for name in ("from-windows.md", "script-reference.md"))
-        written = re.findall(r"`cluster ([^`]*)`", pages)
+        pages = "".join(page.read_text() for page in SOURCE.glob("docs/*.md"))
+        written = re.findall(r"`cluster ([^`]*)`", pages) + re.findall(r"(?m)^    +cluster ([^#\n]*)", pages)
+        # Messages name commands too.
+        sources = "".join(path.read_text() for folder in ("admin-gui", "cli", "lib", "plugins", "service")
+                          for path in SOURCE.glob(f"{folder}/**/*.c"))
+        written += re.findall(r"“cluster ([a-z][a-z -]*)[”%A-Z]", sources)
         written += re.findall(r"(?:^|\$\(|\| )cluster ([^#|\n]*)", examples, re.M)
         self.assertGreater(len(written), 100)
         for line in written:
             words = line.replace(")", " ").split()
             if words and not words[0].startswith("-"):
                 known = ("", words[0]) in verbs or (words[0], (words + [""])[1]) in verbs
-                self.assertTrue(known, line)
+                is_noun = words[1:] in ([], ["…"]) and any(noun == words[0] for noun, _verb in verbs)
+                self.assertTrue(known or is_noun, line)
 
     def test_manual_page(self):
         page = self.check_line("--manual-page")

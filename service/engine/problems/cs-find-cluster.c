@@ -85,7 +85,7 @@ add_rival (CsProblemSet *set)
       g_string_append_printf (command, " %s", CS_WORD (cs_node_get_name (nodes->pdata[i])));
   details = g_strdup_printf (
     _ ("This happens when machines are restored from backups. No group starts or fails over until one "
-       "history is chosen. Start all nodes, and compare “cluster history” on them. Then run on the node "
+       "history is chosen. Start all nodes, and compare “cluster config log” on them. Then run on the node "
        "whose history you want to keep: %s --confirm=%s"),
     command->str, CS_WORD (cs_model_get_name (model, CS_OBJECT_CLUSTER, "")));
   cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_NO_QUORUM), details,
