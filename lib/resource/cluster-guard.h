@@ -6,6 +6,9 @@
 #define CLUSTER_GUARD_VERB "guard"
 /* It exists while this node has guards. */
 #define CLUSTER_GUARD_DIRECTORY CLUSTER_SYSCONF_DIR "/guards"
+/* It has a folder for each type that has locked directories on this node. Such a type gets the verb too, with the
+ * `Directories` of all volumes that the node may hold. */
+#define CLUSTER_GUARD_LOCKS CLUSTER_STATE_DIR "-locks"
 
 /* A folder of the runtime directory. The file ID exists in it from the order to start that resource or part until it
  * has stopped. */

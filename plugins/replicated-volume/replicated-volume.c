@@ -151,7 +151,8 @@ is_alive (ClusterResource *resource, GError **error)
   site = volume_instance_get_site (instance);
   if (!g_atomic_int_get (&instance->is_serving))
     {
-      volume_files_tend_standby (&site);
+      if (!instance->is_handed_back)
+        volume_files_tend_standby (&site);
       return TRUE;
     }
   g_atomic_int_set (&instance->used_percent, volume_files_get_used_percent (&site));

@@ -27,6 +27,7 @@ struct _CsGuardSync
   GCancellable *cancellable;
   GVariant *wanted;    /* (nullable): the latest list */
   GVariant *sent;      /* (nullable): the list of the last call */
+  GVariant *directories; /* (nullable): those of the volumes that this node may hold */
   GHashTable *guarded; /* the IDs that may have a guard */
   gboolean is_calling;
   gboolean has_booted; /* no start that the boot has ordered is waiting */
@@ -159,7 +160,8 @@ answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
     forget_removed (self);
   /* A unit can gain a socket or a part at any time. */
   refresh_s = MAX (REFRESH_S, g_variant_n_children (self->sent));
-  if (self->failures > 0 || g_variant_n_children (self->sent) > 0)
+  if (self->failures > 0 || g_variant_n_children (self->sent) > 0 || g_variant_n_children (self->directories) > 0
+      || g_file_test (CLUSTER_GUARD_LOCKS, G_FILE_TEST_EXISTS))
     self->repeat_id = g_timeout_add_seconds (self->failures > 0 ? MIN (self->failures * RETRY_S, refresh_s) : refresh_s,
                                              repeat_cb, self);
 }
@@ -175,8 +177,32 @@ call_module (CsMonitors *monitors, GVariant *list, const char *directory, GAsync
 }
 
 static void
+locked_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
+
+  if (output == NULL)
+    g_message (_ ("Cannot update the locks of replicated directories: %s"), error->message);
+}
+
+/* The types that have locked directories unlock those that are not among @directories. */
+static void
+send_directories (CsMonitors *monitors, GVariant *directories)
+{
+  g_autoptr (GVariant) input = g_variant_ref_sink (g_variant_new_parsed ("{'Directories': %v}", directories));
+  g_autoptr (GDir) types = g_dir_open (CLUSTER_GUARD_LOCKS, 0, NULL);
+  const char *type;
+
+  while (types != NULL && (type = g_dir_read_name (types)) != NULL)
+    cs_monitors_control_async (monitors, type, NULL, NULL, CLUSTER_GUARD_VERB, input, CALL_TIMEOUT_MS, NULL, locked_cb,
+                               NULL);
+}
+
+static void
 send_list (CsGuardSync *self)
 {
+  send_directories (self->monitors, self->directories);
   if (self->is_calling)
     return;
   self->is_calling = TRUE;
@@ -191,15 +217,18 @@ update_cb (gpointer user_data)
 {
   CsGuardSync *self = user_data;
   g_autoptr (GVariant) list = g_variant_ref_sink (cs_unit_guards_list (self->engine));
+  g_autoptr (GVariant) directories = g_variant_ref_sink (cs_unit_guards_list_directories (self->engine));
   gboolean is_new;
 
   self->update_id = 0;
   g_variant_get_data (list); /* its strings are borrowed */
-  is_new = self->wanted == NULL || !g_variant_equal (list, self->wanted);
+  is_new = self->wanted == NULL || !g_variant_equal (list, self->wanted) || !g_variant_equal (directories, self->directories);
   if (!is_new)
     return G_SOURCE_REMOVE;
   g_clear_pointer (&self->wanted, g_variant_unref);
   self->wanted = g_steal_pointer (&list);
+  g_clear_pointer (&self->directories, g_variant_unref);
+  self->directories = g_steal_pointer (&directories);
   self->failures = 0;
   open_guards (self);
   send_list (self);
@@ -219,8 +248,10 @@ released_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static void
 started_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  if (cs_monitors_start_finish (CS_MONITORS (source), result, NULL))
-    call_module (CS_MONITORS (source), g_variant_new ("aa{sv}", NULL), "/", released_cb, NULL);
+  if (!cs_monitors_start_finish (CS_MONITORS (source), result, NULL))
+    return;
+  call_module (CS_MONITORS (source), g_variant_new ("aa{sv}", NULL), "/", released_cb, NULL);
+  send_directories (CS_MONITORS (source), g_variant_new_strv (NULL, 0));
 }
 
 CsGuardSync *
@@ -249,6 +280,7 @@ cs_guard_sync_free (CsGuardSync *self)
   g_clear_handle_id (&self->repeat_id, g_source_remove);
   g_clear_pointer (&self->wanted, g_variant_unref);
   g_clear_pointer (&self->sent, g_variant_unref);
+  g_clear_pointer (&self->directories, g_variant_unref);
   g_hash_table_unref (self->guarded);
   g_object_unref (self->monitors);
   g_free (self->directory);

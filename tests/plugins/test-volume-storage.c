@@ -18,6 +18,7 @@
 #include "volume-disk.h"
 #include "volume-files.h"
 #include "volume-import.h"
+#include "volume-locks.h"
 #include "volume-pool.h"
 #include "volume-preflight.h"
 #include "volume-tool.h"
@@ -88,7 +89,8 @@ static void
 tear_down (void)
 {
   PASSES (volume_files_unmount (&site, FALSE, &error));
-  SH ("! grep cluster-volume /proc/self/mountinfo");
+  PASSES (volume_locks_keep (NULL, &error));
+  SH ("! grep -E 'cluster-(volume|standby)' /proc/self/mountinfo && [ -z \"$(ls /var/lib)\" ]");
   module_host_free (host);
 }
 
@@ -205,6 +207,8 @@ START_TEST (a_refused_import_changes_nothing)
       " && mount -t tmpfs none /usr/local/sbin && mv /run/rsync /usr/local/sbin");
   FAILS (IMPORT (TRUE), "files changed during the last pass");
   SH ("umount /usr/local/sbin");
+  SH ("debugfs -w -R 'ssv inodes_per_group 0' %s 2>/dev/null", site.device);
+  FAILS (IMPORT (FALSE), "damaged file system");
   SH ("mkfs.ext4 -qF -L other %s >/dev/null", site.device);
   FAILS (IMPORT (FALSE), "does not belong");
   SH ("grep -qx old /mnt/a/file && [ $(e2label %s) = other ]", site.device);
@@ -239,6 +243,7 @@ START_TEST (a_directory_is_added_where_the_service_ran)
   take_over ();
   PASSES (volume_files_unmount (&site, FALSE, &error));
   /* From here on, this is the other node. */
+  PASSES (volume_locks_keep (NULL, &error));
   site.resource->node_name[0]++;
   SH ("cd /mnt; rm -r a*; mkdir a b; echo stale >a/file; echo added >b/file");
   directories[1] = "/mnt/b";
@@ -254,6 +259,60 @@ START_TEST (a_directory_is_added_where_the_service_ran)
   restart ();
   ck_assert (is_degraded ("not replicated"));
   SH ("grep -qx old /mnt/a/file");
+}
+END_TEST
+
+START_TEST (a_standby_takes_no_writes)
+{
+  const char *refuses = "! mkdir /mnt/a/in/new 2>/dev/null && ! touch /mnt/a/new /mnt/a/in/new 2>/dev/null && [ ! -e /mnt/a/new ]";
+
+  SH ("mkdir /mnt/a/in /mnt/a/maildrop");
+  take_over ();
+  /* A restored backup of the standby must not get the volume locked. */
+  SH ("touch /mnt/a/README.cluster-volume");
+  PASSES (volume_locks_keep (directories, &error));
+  SH ("echo mail >/mnt/a/maildrop/1 && touch /mnt/a/in/served");
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  SH ("%s && rm -r /mnt/a.before-cluster", refuses);
+  volume_files_tend_standby (&site);
+  ck_assert (!is_degraded (""));
+  SH ("touch /mnt/a/maildrop/2 && ! echo mail >/mnt/a/maildrop/2 2>/dev/null");
+  PASSES (volume_locks_admit_installer (getpid (), &error));
+  SH ("%s", refuses);
+  restart ();
+  SH ("grep -qx mail /mnt/a/maildrop/1 && echo more >/mnt/a/maildrop/2");
+  /* As after a hand-back */
+  PASSES (volume_locks_keep (NULL, &error));
+  PASSES (volume_files_check (&site, &error));
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  SH ("rm -r /mnt/a");
+}
+END_TEST
+
+START_TEST (only_a_running_installer_may_write)
+{
+  GPid installer = start ("echo; exec sleep 60");
+
+  SH ("ln -s /mnt/a /var/lib/app");
+  directories[0] = "/var/lib/app";
+  take_over ();
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  for (int i = 0; i < 2; i++)
+    {
+      PASSES (volume_locks_admit_installer (installer, &error));
+      volume_files_tend_standby (&site);
+      SH ("mkdir -p /mnt/a/in && echo flag >>/mnt/a/in/flag && chown -R 1 /mnt/a");
+      if (i == 0)
+        PASSES (volume_locks_admit_installer (0, &error));
+      else
+        {
+          kill (installer, SIGKILL);
+          assert_killed (installer);
+          volume_files_tend_standby (&site);
+        }
+      SH ("! (echo late >>/mnt/a/in/flag || touch /mnt/a/in/late) 2>/dev/null");
+    }
+  SH ("rm /var/lib/app");
 }
 END_TEST
 
@@ -454,6 +513,8 @@ run_tests (void)
   tcase_add_test (tests, an_import_is_repeatable_until_the_first_use);
   tcase_add_test (tests, a_mount_point_keeps_its_originals_inside);
   tcase_add_test (tests, a_directory_is_added_where_the_service_ran);
+  tcase_add_test (tests, a_standby_takes_no_writes);
+  tcase_add_test (tests, only_a_running_installer_may_write);
   tcase_add_test (tests, only_a_full_volume_stays_healthy);
   tcase_add_test (tests, the_device_is_released_in_every_namespace);
   tcase_add_test (tests, no_frozen_write_is_acknowledged);
@@ -481,7 +542,7 @@ main (int argc, char **argv)
             NULL);
   if (fixture_open () && argc > 1
       && fixture_run (
-        "which rsync setfacl my_print_defaults >/dev/null && mount -t tmpfs none /run && cd /run && mkdir disk"
+        "which rsync setfacl my_print_defaults >/dev/null && mount -t tmpfs none /var/lib && mount -t tmpfs none /run && cd /run && mkdir disk"
         " && mkfs.ext4 -q image 64M >/dev/null && mount -o loop image disk && truncate -s 32M disk/volume")
       && g_spawn_command_line_sync ("losetup --find --show /run/disk/volume", &device, NULL, NULL, NULL))
     {

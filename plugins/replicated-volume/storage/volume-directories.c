@@ -140,11 +140,28 @@ volume_directories_resolve (const char *const *directories, GError **error)
 }
 
 gboolean
+volume_directories_overlap (const char *const *directories, const char *directory)
+{
+  for (guint i = 0; directories != NULL && directories[i] != NULL; i++)
+    {
+      g_autofree char *listed = g_canonicalize_filename (directories[i] + strspn (directories[i], "/"), "/");
+
+      if (mount_path_is_within (listed, directory) || mount_path_is_within (directory, listed))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+gboolean
 volume_directories_check_plain (const char *path, GError **error)
 {
   g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
-  const MountEntry *below = mount_table_get_below (table, path, MOUNT_ANY_PARENT);
+  const MountEntry *below;
 
+  for (guint i = table->len; i-- > 0;)
+    if (g_strcmp0 (((MountEntry *) table->pdata[i])->source, VOLUME_MAILDROP_SOURCE) == 0)
+      g_ptr_array_remove_index (table, i);
+  below = mount_table_get_below (table, path, MOUNT_ANY_PARENT);
   return below == NULL
          || volume_fail (
            error, CLUSTER_ERROR_EXISTS,

@@ -5,6 +5,9 @@
 
 G_BEGIN_DECLS
 
+/* The source of the one mount that a standby may have below a directory; see volume-locks.c. */
+#define VOLUME_MAILDROP_SOURCE "cluster-standby"
+
 /* An entry of the property Directories */
 typedef struct
 {
@@ -18,6 +21,8 @@ gboolean volume_directories_validate (const char *const *directories, GError **e
 char *volume_directories_locate (const char *directory, GError **error);
 /* Returns a VolumeDirectory for each of @directories that is not inside another. */
 GPtrArray *volume_directories_resolve (const char *const *directories, GError **error);
+/* Whether @directories (nullable) name @directory, a part of it, or a directory above it. */
+gboolean volume_directories_overlap (const char *const *directories, const char *directory);
 /* Whether nothing is mounted below @path, where the volume would hide it. */
 gboolean volume_directories_check_plain (const char *path, GError **error);
 

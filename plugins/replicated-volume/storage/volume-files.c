@@ -17,6 +17,7 @@
 #include "volume-directories.h"
 #include "volume-files.h"
 #include "volume-import.h"
+#include "volume-locks.h"
 #include "volume-originals.h"
 #include "volume-root.h"
 #include "volume-tool.h"
@@ -65,18 +66,16 @@ is_on_volume (const VolumeSite *site, const char *path)
                                  : !g_str_equal (parent, path) && is_on_volume (site, parent);
 }
 
-/* An imported directory stays in use while Directories names it, a part of it, or a directory above it. */
+/* Moves the node's own files aside, and keeps new ones out. */
 static gboolean
-is_wanted (const VolumeSite *site, const char *directory)
+retire (const VolumeSite *site, const char *directory, const char *path, guint64 serial, GError **error)
 {
-  for (guint i = 0; site->directories != NULL && site->directories[i] != NULL; i++)
-    {
-      g_autofree char *listed =
-        g_canonicalize_filename (site->directories[i] + strspn (site->directories[i], "/"), "/");
-
-      if (mount_path_is_within (listed, directory) || mount_path_is_within (directory, listed))
-        return TRUE;
-    }
+  if (!volume_originals_retire (site, path, serial, error))
+    g_prefix_error (error, _ ("a server on this node could serve outdated files: "));
+  else if (!volume_locks_add (directory, path, error))
+    g_prefix_error (error, _ ("the volume will hide files that are written here, because the lock has failed: "));
+  else
+    return TRUE;
   return FALSE;
 }
 
@@ -103,9 +102,9 @@ bind_directory (const VolumeSite *site, const char *key, const char *directory, 
     return volume_fail_on_path (error, path);
   if (!volume_directories_check_plain (path, error))
     return FALSE;
-  if (!volume_originals_retire (site, path, volume_root_get_serial (site), &problem))
-    cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING, _ ("the original files stay below the mount: %s"),
-                          problem->message);
+  if (!retire (site, directory, path, volume_root_get_serial (site), &problem))
+    cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING, "%s", problem->message);
+  volume_locks_prepare_mount (path);
   /* These flags of statvfs() and mount() have the same values. */
   limits = below.f_flag & (ST_NOSUID | ST_NODEV | ST_NOEXEC);
   return (mount (guard, path, "tmpfs", MS_RDONLY, "size=4k,mode=0") == 0
@@ -124,7 +123,7 @@ bind_imported (const VolumeSite *site, GError **error)
     {
       g_autofree char *directory = g_uri_unescape_string (keys->pdata[i], NULL);
 
-      if (is_wanted (site, directory) && !bind_directory (site, keys->pdata[i], directory, error))
+      if (volume_directories_overlap (site->directories, directory) && !bind_directory (site, keys->pdata[i], directory, error))
         return FALSE;
     }
   return keys != NULL;
@@ -357,10 +356,14 @@ volume_files_tend_standby (const VolumeSite *site)
       g_autoptr (GError) error = NULL;
       g_autofree char *directory = g_uri_unescape_string (keys[i], NULL);
       g_autofree char *path =
-        directory != NULL && is_wanted (site, directory) ? volume_directories_locate (directory, NULL) : NULL;
+        directory != NULL && volume_directories_overlap (site->directories, directory) ? volume_directories_locate (directory, NULL) : NULL;
 
-      if (path != NULL && !volume_originals_retire (site, path, serial, &error) && message == NULL)
-        message = g_strdup_printf (_ ("a server on this node could serve outdated files: %s"), error->message);
+      if (path == NULL)
+        continue;
+      /* The mount would create it, and so would anyone who writes there. */
+      g_mkdir_with_parents (path, 0755);
+      if (!retire (site, directory, path, serial, &error) && message == NULL)
+        message = g_strdup (error->message);
     }
   cluster_resource_set_degraded (site->resource, "directories", message, NULL);
 }

@@ -24,7 +24,7 @@ guint volume_files_get_used_percent (const VolumeSite *site);
 void volume_files_touch (const VolumeSite *site);
 /* Grows the mounted file system to the size of the device. */
 gboolean volume_files_grow (const VolumeSite *site, GError **error);
-/* On a replica, at its start and with each health check: moves the originals of imported directories aside. */
+/* On a replica, at its start and with each health check: retires and locks the imported directories. */
 void volume_files_tend_standby (const VolumeSite *site);
 /* Keeps the servers' writes durable, and tells the cluster if they are not. The site needs no device. */
 void volume_files_review (const VolumeSite *site, ClusterReview *review);

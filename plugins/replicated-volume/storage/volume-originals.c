@@ -46,7 +46,7 @@ choose_name (const char *base)
   return name;
 }
 
-/* An empty subdirectory remains, because package scripts and programs such as sendmail expect it. */
+/* An empty subdirectory remains, because package scripts and configuration tests expect it. */
 static gboolean
 move_entry (int from, int to, const char *name)
 {
@@ -89,7 +89,8 @@ write_note (const VolumeSite *site, const char *path, guint64 serial, const char
   g_autofree char *text = g_strdup_printf (
     NOTE_PREFIX "%s" NOTE_SERIAL "\n"
                 "The data of this directory is on a replicated volume, which is not mounted here.\n"
-                "Files that you put here are not replicated. To find the volume, run: cluster volume list\n"
+                "The volume would hide new files, so the directory is locked. To find the volume, run: cluster volume list\n"
+                "Deleting its group unlocks it. If the cluster is gone, use chattr -R -i, and delete this file.\n"
                 "Any files that were here before the import are in %s\n",
     site->id, serial, kept);
 

@@ -7,6 +7,7 @@
 #include <sys/statvfs.h>
 #include <systemd/sd-login.h>
 
+#include "cluster-guard.h"
 #include "cluster-resource-attributes.h"
 #include "cluster-review-private.h"
 #include "cluster-run.h"
@@ -17,6 +18,7 @@
 #include "volume-accounts.h"
 #include "volume-directories.h"
 #include "volume-hand-back.h"
+#include "volume-locks.h"
 #include "volume-lvm.h"
 #include "volume-originals.h"
 #include "volume-pool.h"
@@ -286,6 +288,15 @@ delete_stored (const char *path, GError **error)
                          _ ("'%s' is not a volume that the cluster has created on this node"), path);
 }
 
+static gboolean
+keep_locks (GVariant *input, GError **error)
+{
+  g_autofree const char **directories = NULL;
+
+  g_variant_lookup (input, "Directories", "^a&s", &directories);
+  return volume_locks_keep (directories, error);
+}
+
 /* A node that lacks a copy needs room for one. */
 static gboolean
 review_pool (ClusterResource *resource, const char *id, GError **error)
@@ -350,6 +361,8 @@ volume_preflight_control (const char *verb, GVariant *input, GVariant **output, 
     is_done = list_stored (reply, error);
   else if (g_str_equal (verb, "delete-stored"))
     is_done = delete_stored (get_string (input, "path"), error);
+  else if (g_str_equal (verb, CLUSTER_GUARD_VERB))
+    is_done = keep_locks (input, error);
   else
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   if (!is_done)

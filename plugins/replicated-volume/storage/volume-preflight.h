@@ -5,7 +5,7 @@
 
 G_BEGIN_DECLS
 
-/* The type's verbs "validate", "check-create", "check-pool", "list-stored" and "delete-stored". */
+/* The type's verbs "validate", "check-create", "check-pool", "list-stored", "delete-stored" and "guard". */
 ClusterResourceResult volume_preflight_control (const char *verb, GVariant *input, GVariant **output, GError **error);
 /* The module's review. @id is that of the site. */
 void volume_preflight_review (ClusterResource *resource, const char *id, ClusterReview *review);

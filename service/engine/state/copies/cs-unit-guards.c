@@ -152,6 +152,29 @@ cs_unit_guards_list (CsEngine *self)
   return g_variant_builder_end (&entries);
 }
 
+/* Returns the directories of the volumes that this node may hold, as a floating `as`. */
+GVariant *
+cs_unit_guards_list_directories (CsEngine *self)
+{
+  GVariantBuilder all = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+  g_autoptr (GPtrArray) types = cs_model_list (self->model, CS_OBJECT_RESOURCE_TYPE);
+
+  for (guint i = 0; i < types->len; i++)
+    {
+      const GPtrArray *resources = ((CsResourceType *) types->pdata[i])->resources;
+
+      for (guint j = 0; j < resources->len && cs_resource_is_volume (resources->pdata[j]); j++)
+        {
+          g_auto (GStrv) directories = cs_volume_dup_directories (resources->pdata[j]);
+
+          for (guint k = 0; directories[k] != NULL; k++)
+            if (cs_resource_allows_owner (resources->pdata[j], cs_model_get_local_node_id (self->model)))
+              g_variant_builder_add (&all, "s", directories[k]);
+        }
+    }
+  return g_variant_builder_end (&all);
+}
+
 /* Returns the directories on which the cluster mounts storage where @resource runs. */
 char **
 cs_unit_guards_list_storage (CsModel *model, CsResource *resource)

@@ -6,6 +6,7 @@
 G_BEGIN_DECLS
 
 GVariant *cs_unit_guards_list (CsEngine *self);
+GVariant *cs_unit_guards_list_directories (CsEngine *self);
 char **cs_unit_guards_list_storage (CsModel *model, CsResource *resource);
 gboolean cs_unit_guards_apply (CsResource *resource);
 

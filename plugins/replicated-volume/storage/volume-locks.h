@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+/* Keeps a node from writing to its own copy of an imported directory, because the volume would hide those writes. */
+
+/* Locks the retired directory @path, to which the configured @directory leads. A volume that covers it is left alone. */
+gboolean volume_locks_add (const char *directory, const char *path, GError **error);
+/* Call it before the volume is mounted on @path. */
+void volume_locks_prepare_mount (const char *path);
+/* Renews the locks that @directories (nullable) still need, and removes all others, also below a mounted volume. */
+gboolean volume_locks_keep (const char *const *directories, GError **error);
+/* Lifts the locks that packages may need, until the process @pid has ended. 0 restores them. */
+gboolean volume_locks_admit_installer (int pid, GError **error);
+
+G_END_DECLS
