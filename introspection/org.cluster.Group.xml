@@ -436,6 +436,25 @@
     </method>
 
     <!--
+      Replicate:
+      @directories: the directories to put on the volume. A new volume also gets the local data that the reviews have
+        found, and so does an existing one if the list is empty
+      @options: the common options (see org.cluster.Cluster); for a new volume, `size` (s) and `second-node` (s: its name)
+      @job: always `/`
+      @result: `plan` (a{sv}) as for Cluster.Adopt; after the change also `revision` (t) and `object` (o), the group
+
+      Copies directories from the group's node to its replicated volume. A group without a volume gets one, and becomes
+      a clone. The group must be online, and restarts once. The call returns when the group runs on the volume, so it
+      can take hours. The caller must be allowed to configure and to operate. Since 0.6; needs protocol level 7.
+    -->
+    <method name="Replicate">
+      <arg name="directories" type="as" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       SetMaintenance:
       @on: true to enter maintenance mode, false to leave it
       @options: the common options (see org.cluster.Cluster), and `until` (t): the time to leave maintenance

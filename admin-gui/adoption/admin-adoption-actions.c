@@ -10,7 +10,8 @@
 
 /* The actions `win.adopt`, and those below, which act on the selected group or resource. */
 
-static const char *const upkeep_names[ADMIN_N_UPKEEPS] = { "hand-back", "grow-volume", "replace-copy" };
+static const char *const upkeep_names[ADMIN_N_UPKEEPS] = { "hand-back", "grow-volume", "replace-copy",
+                                                           "add-to-volume" };
 
 static ClusterObject *
 find_target (GListModel *selection, AdminUpkeep upkeep)
@@ -18,6 +19,11 @@ find_target (GListModel *selection, AdminUpkeep upkeep)
   g_autoptr (ClusterObject) object =
     g_list_model_get_n_items (selection) == 1 ? g_list_model_get_item (selection, 0) : NULL;
 
+  if (upkeep == ADMIN_UPKEEP_ADD)
+    return CLUSTER_IS_RESOURCE_OBJECT (object)
+             ? CLUSTER_OBJECT (cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object)))
+           : CLUSTER_IS_GROUP (object) ? object
+                                       : NULL;
   if (upkeep != ADMIN_UPKEEP_HAND_BACK)
     return admin_volume_change_find_resource (object);
   return CLUSTER_IS_GROUP (object) ? CLUSTER_OBJECT (admin_application_groups_get_main (CLUSTER_GROUP (object))) : NULL;
@@ -38,16 +44,30 @@ upkeep_cb (GAction *action, GVariant *parameter, AdminContext *context)
       ClusterObject *target = find_target (admin_context_get_selection (context), i);
 
       if (target != NULL && g_str_equal (g_action_get_name (action), upkeep_names[i]))
-        admin_upkeep_window_show (admin_context_get_window (context), admin_context_get_connection (context), i,
-                                  target);
+        admin_upkeep_window_show (admin_context_get_window (context), admin_context_get_connection (context), i, target,
+                                  NULL);
     }
+}
+
+/* For a remedy, which names the directory. */
+static void
+add_directory_cb (GAction *action, GVariant *directory, AdminContext *context)
+{
+  ClusterObject *group = find_target (admin_context_get_selection (context), ADMIN_UPKEEP_ADD);
+
+  if (group != NULL)
+    admin_upkeep_window_show (admin_context_get_window (context), admin_context_get_connection (context),
+                              ADMIN_UPKEEP_ADD, group, g_variant_get_string (directory, NULL));
 }
 
 void
 admin_adoption_actions_add (AdminContext *context)
 {
   g_autoptr (GSimpleAction) adopt = g_simple_action_new ("adopt", NULL);
+  g_autoptr (GSimpleAction) add = g_simple_action_new ("add-directory", G_VARIANT_TYPE_STRING);
 
+  g_signal_connect_object (add, "activate", G_CALLBACK (add_directory_cb), context, 0);
+  admin_context_add_action (context, add);
   g_signal_connect_object (adopt, "activate", G_CALLBACK (adopt_cb), context, G_CONNECT_SWAPPED);
   admin_context_add_action (context, adopt);
   for (guint i = 0; i < ADMIN_N_UPKEEPS; i++)

@@ -112,6 +112,22 @@ admin_adoption_add (AdminProcedure *procedure,
                        is_plan ? 0 : ADMIN_CALL_IS_LONG);
 }
 
+/* @text is a typed list of the directories for the volume of @group. */
+void
+admin_adoption_add_directories (AdminProcedure *procedure, ClusterObject *group, const char *text, gboolean is_plan)
+{
+  g_auto (GStrv) directories = admin_adoption_split (text), words = NULL;
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  g_strv_builder_add_many (builder, "volume", "add", cluster_object_get_name (group), NULL);
+  g_strv_builder_addv (builder, (const char **) directories);
+  words = g_strv_builder_end (builder);
+  admin_procedure_add_command (procedure, (const char *const *) words);
+  admin_procedure_add (procedure, group, "Replicate",
+                       g_variant_new_parsed ("(%^as, {'plan': <%b>})", directories, is_plan),
+                       is_plan ? 0 : ADMIN_CALL_IS_LONG);
+}
+
 /* @replies are those of a procedure that ends with an adoption. */
 GVariant *
 admin_adoption_get_plan (GPtrArray *replies)

@@ -11,6 +11,8 @@ void admin_adoption_add (AdminProcedure *procedure,
                          const char *const *units,
                          GVariant *options,
                          gboolean is_plan);
+void
+admin_adoption_add_directories (AdminProcedure *procedure, ClusterObject *group, const char *text, gboolean is_plan);
 GVariant *admin_adoption_get_plan (GPtrArray *replies);
 AdminOutlook *admin_adoption_describe (GVariant *plan, const char *option);
 char *admin_adoption_rename_option (const char *text, const char *option, const char *label);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-adoption.h"
 #include "admin-context.h"
 #include "admin-hand-back.h"
 #include "admin-node-names.h"
@@ -14,7 +15,8 @@
 #include "cluster-adoption-text.h"
 #include "cluster-volume-record.h"
 
-/* One page that plans and confirms a hand-back, the growth of a volume, or the replacement of a copy. */
+/* One page that plans and confirms a hand-back, the growth of a volume, the replacement of a copy, or further
+ * directories for a volume. */
 
 #define TYPING_MS 400
 
@@ -29,6 +31,7 @@ static const struct
   { "hand-back", N_ ("Hand Back: %s"), N_ ("Hand _Back"), N_ ("Handing back the application…") },
   { "grow", N_ ("Grow Volume: %s"), N_ ("_Grow"), N_ ("Growing the volume…") },
   { "replace", N_ ("Replace Copy: %s"), N_ ("_Replace"), N_ ("Replacing the copy…") },
+  { "add", N_ ("Add to Volume: %s"), N_ ("_Add"), N_ ("Copying the data…") },
 };
 
 struct _AdminUpkeepWindow
@@ -47,6 +50,7 @@ struct _AdminUpkeepWindow
   AdwComboRow *old_node;
   AdwComboRow *new_node;
   GtkEditable *pool;
+  GtkEditable *directories;
 };
 
 G_DEFINE_FINAL_TYPE (AdminUpkeepWindow, admin_upkeep_window, ADMIN_TYPE_WIZARD)
@@ -76,6 +80,8 @@ new_procedure (AdminUpkeepWindow *self, gboolean is_plan)
     admin_procedure_refuse (procedure, "%s", _ ("The item no longer exists."));
   else if (self->upkeep == ADMIN_UPKEEP_HAND_BACK)
     admin_hand_back_add (procedure, CLUSTER_GROUP (object), is_plan);
+  else if (self->upkeep == ADMIN_UPKEEP_ADD)
+    admin_adoption_add_directories (procedure, object, gtk_editable_get_text (self->directories), is_plan);
   else if (lacks_record (self))
     admin_procedure_add (procedure, NULL, "ListAttributes", g_variant_new_parsed ("({'node': <''>},)"), 0);
   else
@@ -170,6 +176,12 @@ describe (gpointer user_data, AdminProcedure *procedure, GPtrArray *replies)
 
   if (self->upkeep == ADMIN_UPKEEP_HAND_BACK)
     return admin_hand_back_describe (procedure, replies);
+  if (self->upkeep == ADMIN_UPKEEP_ADD)
+    {
+      g_autoptr (GVariant) found = admin_adoption_get_plan (replies);
+
+      return admin_adoption_describe (found, NULL);
+    }
   outlook = admin_outlook_new ();
   if (self->upkeep == ADMIN_UPKEEP_GROW)
     g_ptr_array_add (outlook->steps,
@@ -220,7 +232,8 @@ done_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr (GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
   GtkWindow *parent = gtk_window_get_transient_for (GTK_WINDOW (self));
   AdminContext *context = parent != NULL ? admin_context_for_widget (GTK_WIDGET (parent)) : NULL;
-  const char *message = _ ("The volume will grow when its group has a primary.");
+  const char *message = self->upkeep == ADMIN_UPKEEP_ADD ? _ ("The data is on the volume.")
+                                                         : _ ("The volume will grow when its group has a primary.");
 
   if (self->connection == NULL)
     return;
@@ -327,11 +340,17 @@ add_rows (AdminUpkeepWindow *self, ClusterObject *object)
       self->new_node = connect_row (self, builder, "new_node", new_node_changed_cb);
       self->pool = connect_row (self, builder, "pool", changed_cb);
     }
+  else if (self->upkeep == ADMIN_UPKEEP_ADD)
+    self->directories = connect_row (self, builder, "directories", changed_cb);
 }
 
-/* @object is the main group for a hand-back, and otherwise the volume. */
+/* @object is the main group for a hand-back or an addition, and otherwise the volume. @directory may be NULL. */
 void
-admin_upkeep_window_show (GtkWindow *parent, AdminConnection *connection, AdminUpkeep upkeep, ClusterObject *object)
+admin_upkeep_window_show (GtkWindow *parent,
+                          AdminConnection *connection,
+                          AdminUpkeep upkeep,
+                          ClusterObject *object,
+                          const char *directory)
 {
   g_autofree char *key = g_strjoin (" ", upkeeps[upkeep].id, admin_connection_get_title (connection),
                                     cluster_object_get_path (object), NULL);
@@ -353,5 +372,7 @@ admin_upkeep_window_show (GtkWindow *parent, AdminConnection *connection, AdminU
       admin_wizard_set_connection (ADMIN_WIZARD (self), connection);
       admin_wizard_start (ADMIN_WIZARD (self), key);
     }
+  if (directory != NULL && self->directories != NULL)
+    gtk_editable_set_text (self->directories, directory);
   gtk_window_present (GTK_WINDOW (self));
 }

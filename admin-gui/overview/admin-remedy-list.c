@@ -110,9 +110,10 @@ admin_remedy_list (ClusterProblem *problem, ClusterObject *object, ClusterObject
     g_ptr_array_add (remedies, new_log_remedy (logger, log_node));
   if (only_explains && logger != NULL)
     recommend (remedies, "action", "log");
-  /* Of a module's remedies, only these two never lose data. */
+  /* Of a module's remedies, only these never lose data. */
   if (only_explains || has_field (remedies->pdata[0], "action", "probe"))
     {
+      recommend (remedies, "action", "add-directory");
       recommend (remedies, "action", "grow-volume");
       recommend (remedies, "action", "replace-copy");
     }

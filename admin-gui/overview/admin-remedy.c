@@ -197,6 +197,16 @@ select_and_act_cb (GtkWidget *button, ClusterObject *target)
 }
 
 static void
+add_directory_cb (GtkWidget *button, ClusterObject *target)
+{
+  GtkWidget *window = GTK_WIDGET (gtk_widget_get_root (button));
+  g_autofree char *path = g_strdup (g_object_get_data (G_OBJECT (button), "path"));
+
+  admin_page_show_object (button, target);
+  gtk_widget_activate_action (window, "win.add-directory", "s", path);
+}
+
+static void
 show_log_cb (GtkWidget *button, ClusterObject *target)
 {
   AdminContext *context = admin_context_for_widget (button);
@@ -237,6 +247,7 @@ static const struct
   { "quorum", N_ ("Show Quorum"), show_quorum_cb },
   { "properties", N_ ("Properties"), show_properties_cb },
   { "explain", N_ ("Explain"), select_and_act_cb },
+  { "add-directory", N_ ("Add to Volume…"), add_directory_cb },
   { "grow-volume", N_ ("Grow Volume…"), select_and_act_cb },
   { "replace-copy", N_ ("Replace Copy…"), select_and_act_cb },
   { "sequences", N_ ("Show Details"), show_sequences_cb },
@@ -267,6 +278,7 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
         button = new_button (_ (views[i].label), description);
         g_object_set_data (G_OBJECT (button), "action", (gpointer) views[i].action);
         g_object_set_data_full (G_OBJECT (button), "node", g_strdup (node), g_free);
+        g_object_set_data_full (G_OBJECT (button), "path", g_strdup (cluster_problem_field (remedy, "path")), g_free);
         g_signal_connect_object (button, "clicked", G_CALLBACK (views[i].show), target, 0);
         return button;
       }

@@ -7,13 +7,15 @@
 #include "cli-adopt-progress.h"
 #include "cli-volume.h"
 
-/* Shows how far the data has been copied to a new volume, while a thread waits for the call that does it. */
+/* Shows how far the data has been copied to a volume, while a thread waits for the call that does it. */
 
 #define BAR_WIDTH 30
 
 typedef struct
 {
   CliConnection connection;
+  const char *path;
+  const char *interface;
   const char *method;
   GVariant *parameters;
   GError **error;
@@ -24,59 +26,81 @@ static gpointer
 call_thread (gpointer data)
 {
   Call *call = data;
-  GVariant *reply = cli_connection_call (&call->connection, "/org/cluster/Cluster", "org.cluster.Cluster", call->method,
-                                         call->parameters, "(oa{sv})", call->error);
+  GVariant *reply = cli_connection_call (&call->connection, call->path, call->interface, call->method, call->parameters,
+                                         "(oa{sv})", call->error);
 
   g_async_queue_push (call->done, call);
   return reply;
 }
 
-/* Returns NULL while there is nothing to say. A log gets a line for each tenth instead of a bar. */
-static char *
-describe (CliContext *context, const char *group, guint *percent)
+/* Returns the present activity, or NULL while there is nothing to say. @percent is negative until the copy begins. */
+static const char *
+describe (CliContext *context, const char *group, int *percent)
 {
   g_autoptr (GVariant) volume = NULL;
   g_autoptr (GPtrArray) copies = NULL;
-  g_autofree char *bar = NULL;
-  gboolean is_copying = *percent > 0;
+  gboolean is_new, is_copying = FALSE;
   guint reported;
 
   cli_context_forget (context);
   volume = cli_volume_find (context, group, NULL);
   if (volume == NULL || *cli_adopt_get_text (volume, "group") == '\0')
     return NULL;
-  if (!g_str_equal (cli_adopt_get_text (volume, "state"), "new"))
-    return g_strdup (_ ("Starting on the volume"));
+  is_new = g_str_equal (cli_adopt_get_text (volume, "state"), "new");
   copies = cli_adopt_get_list (volume, "copies");
   for (guint i = 0; i < copies->len; i++)
     if (g_variant_lookup (copies->pdata[i], "import-percent", "u", &reported))
       {
-        *percent = MAX (*percent, reported);
+        *percent = MAX (*percent, (int) reported);
         is_copying = TRUE;
       }
-  if (!is_copying)
-    return g_strdup (_ ("Creating the volume"));
-  if (*percent >= 100)
-    return g_strdup (_ ("Stopping the application for the last pass"));
-  if (!context->err.is_terminal)
-    return g_strdup_printf ("%s: %u%%", _ ("Copying the data"), *percent / 10 * 10);
-  bar = g_strnfill (*percent * BAR_WIDTH / 100, '#');
-  return g_strdup_printf ("%s [%-*s] %u%%", _ ("Copying the data"), BAR_WIDTH, bar, *percent);
+  if (*percent < 0)
+    return is_new ? _ ("Creating the volume") : NULL;
+  if (is_copying && *percent < 100)
+    return _ ("Copying the data");
+  *percent = 100;
+  return is_new ? _ ("Stopping the application for the last pass") : _ ("Starting on the volume");
 }
 
-/* Calls @method of the cluster, without a time limit unless the user has set one. The model is read again. */
+/* Replaces the line in @shown. It has a bar if @percent is from 0 to 99, or in a log, a line for each tenth. An
+ * @activity of NULL ends the display. */
+void
+cli_adopt_show_progress (CliContext *context, const char *activity, int percent, char **shown)
+{
+  g_autofree char *bar = g_strnfill (CLAMP (percent, 0, 100) * BAR_WIDTH / 100, '#'), *line = NULL;
+
+  if (activity == NULL || percent < 0 || percent >= 100)
+    line = g_strdup (activity);
+  else if (context->err.is_terminal)
+    line = g_strdup_printf ("%s [%-*s] %d%%", activity, BAR_WIDTH, bar, percent);
+  else
+    line = g_strdup_printf ("%s: %d%%", activity, percent / 10 * 10);
+  if (cli_context_is_json (context) || g_strcmp0 (line, *shown) == 0)
+    return;
+  if (context->err.is_terminal)
+    (void) fprintf (context->err.file, "\r\033[K%s", line != NULL ? line : "");
+  else if (line != NULL)
+    (void) fprintf (context->err.file, "%s\n", line);
+  (void) fflush (context->err.file);
+  g_free (*shown);
+  *shown = g_steal_pointer (&line);
+}
+
+/* Calls @method without a time limit, unless the user has set one. The model is read again. */
 GVariant *
 cli_adopt_call_with_progress (CliContext *context,
                               const char *group,
+                              const char *path,
+                              const char *interface,
                               const char *method,
                               GVariant *parameters,
                               GError **error)
 {
   g_autoptr (GVariant) owned = g_variant_ref_sink (parameters);
   g_autoptr (GAsyncQueue) done = g_async_queue_new ();
-  Call call = { *context->connection, method, owned, error, done };
-  g_autofree char *shown = NULL;
-  guint percent = 0;
+  g_autofree char *full_name = g_strconcat ("org.cluster.", interface, NULL), *shown = NULL;
+  Call call = { *context->connection, path, full_name, method, owned, error, done };
+  int percent = -1;
   GThread *thread;
 
   if (context->options->timeout == NULL)
@@ -84,16 +108,11 @@ cli_adopt_call_with_progress (CliContext *context,
   thread = g_thread_new ("import", call_thread, &call);
   while (g_async_queue_timeout_pop (done, G_TIME_SPAN_SECOND) == NULL)
     {
-      g_autofree char *line = cli_context_is_json (context) ? NULL : describe (context, group, &percent);
+      const char *activity = cli_context_is_json (context) ? NULL : describe (context, group, &percent);
 
-      if (line == NULL || g_strcmp0 (line, shown) == 0)
-        continue;
-      (void) fprintf (context->err.file, context->err.is_terminal ? "\r\033[K%s" : "%s\n", line);
-      (void) fflush (context->err.file);
-      g_free (shown);
-      shown = g_steal_pointer (&line);
+      if (activity != NULL)
+        cli_adopt_show_progress (context, activity, percent, &shown);
     }
-  if (shown != NULL && context->err.is_terminal)
-    (void) fputs ("\r\033[K", context->err.file);
+  cli_adopt_show_progress (context, NULL, -1, &shown);
   return g_thread_join (thread);
 }

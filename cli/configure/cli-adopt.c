@@ -13,12 +13,23 @@
 /* The method returns when the adoption has ended or has been undone. */
 #define TIMEOUT_MS (15 * 60 * 1000)
 
+/* The method that plans and carries out the change */
+typedef struct
+{
+  const char *path;
+  const char *interface;
+  const char *method;
+  char **words;          /* (nullable): its first argument */
+  GVariant *application; /* (nullable): instead, the arguments of CreateApplication */
+  gboolean imports;
+} Target;
+
 static gboolean
 check_usage (CliCommand *command, GError **error)
 {
   const CliOptions *options = command->context->options;
-  guint64 for_units =
-    CLI_OPTION_ADOPT | CLI_OPTION_ADDRESS | CLI_OPTION_GROUP | CLI_OPTION_CLONE | CLI_OPTION_DEPENDENCY;
+  guint64 for_units = CLI_OPTION_ADOPT | CLI_OPTION_VOLUME | CLI_OPTION_ADDRESS | CLI_OPTION_GROUP | CLI_OPTION_CLONE
+                      | CLI_OPTION_DEPENDENCY;
   const char *fault = NULL;
 
   if (options->guests && (command->words[0] != NULL || (options->given & (for_units | CLI_OPTION_NODE)) != 0))
@@ -98,15 +109,16 @@ list_candidates (CliContext *context, GError **error)
 }
 
 static GVariant *
-make_parameters (CliCommand *command, GVariant *application, gboolean is_plan, GError **error)
+make_parameters (CliCommand *command, const Target *target, gboolean is_plan, GError **error)
 {
+  GVariant *application = target->application;
   g_autoptr (GVariant) common = application != NULL ? cli_call_make_options (command, error) : NULL;
   g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (common);
   GVariant *options = application == NULL ? make_options (command->context, is_plan, error) : NULL;
 
   if (options != NULL)
-    return command->context->options->guests ? g_variant_new_tuple (&options, 1)
-                                             : g_variant_new ("(^as@a{sv})", command->words, options);
+    return target->words == NULL ? g_variant_new_tuple (&options, 1)
+                                 : g_variant_new ("(^as@a{sv})", target->words, options);
   if (common == NULL)
     return NULL;
   g_variant_dict_insert (&all, "start", "b", TRUE);
@@ -116,19 +128,19 @@ make_parameters (CliCommand *command, GVariant *application, gboolean is_plan, G
 
 /* Returns the plan. With @agreed, the plan that the user has seen, it has been carried out. */
 static GVariant *
-call (CliCommand *command, GVariant *application, GVariant *agreed, GError **error)
+call (CliCommand *command, const Target *target, GVariant *agreed, GError **error)
 {
   CliContext *context = command->context;
-  GVariant *parameters = make_parameters (command, application, agreed == NULL, error), *plan;
-  const char *method = application != NULL ? "CreateApplication" : context->options->guests ? "AdoptGuests" : "Adopt";
+  GVariant *parameters = make_parameters (command, target, agreed == NULL, error), *plan;
   g_autoptr (GVariant) reply = NULL, result = NULL;
 
   if (parameters == NULL)
     return NULL;
-  if (agreed != NULL && (application != NULL || replicates (context)))
-    reply = cli_adopt_call_with_progress (context, cli_adopt_get_text (agreed, "group"), method, parameters, error);
+  if (agreed != NULL && target->imports)
+    reply = cli_adopt_call_with_progress (context, cli_adopt_get_text (agreed, "group"), target->path,
+                                          target->interface, target->method, parameters, error);
   else
-    reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", method, parameters, "(oa{sv})", error);
+    reply = cli_context_call (context, target->path, target->interface, target->method, parameters, "(oa{sv})", error);
   if (reply == NULL)
     return NULL;
   result = g_variant_get_child_value (reply, 1);
@@ -160,7 +172,7 @@ check_plan (CliContext *context, GVariant *plan, GError **error)
 }
 
 static CliExit
-carry_out (CliCommand *command, GVariant *application, GVariant *plan, GError **error)
+carry_out (CliCommand *command, const Target *target, GVariant *plan, GError **error)
 {
   CliContext *context = command->context;
   g_autofree char *group =
@@ -176,12 +188,12 @@ carry_out (CliCommand *command, GVariant *application, GVariant *plan, GError **
         ? _ ("Should the group fail over without fencing, as the warning describes?")
         : _ ("Is it harmless if two nodes run this at the same time? The group then fails over without fencing."),
       NULL);
-  if ((application == NULL || cli_context_may_ask (context))
+  if ((target->application == NULL || cli_context_may_ask (context))
       && !cli_context_ask (context, _ ("Carry out this plan?"), error))
     return CLI_EXIT_CONFIRMATION;
   if (context->options->timeout == NULL)
     context->connection->timeout_ms = TIMEOUT_MS;
-  done = call (command, application, plan, error);
+  done = call (command, target, plan, error);
   if (done == NULL)
     return CLI_EXIT_GENERAL;
   if (cli_context_is_json (context))
@@ -197,12 +209,11 @@ carry_out (CliCommand *command, GVariant *application, GVariant *plan, GError **
   return CLI_EXIT_DONE;
 }
 
-/* @application: (nullable): the arguments of CreateApplication, for a template with a replicated volume */
-CliExit
-cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error)
+static CliExit
+run_plan (CliCommand *command, const Target *target, GError **error)
 {
   CliContext *context = command->context;
-  g_autoptr (GVariant) plan = call (command, application, NULL, error);
+  g_autoptr (GVariant) plan = call (command, target, NULL, error);
 
   if (plan == NULL)
     return CLI_EXIT_GENERAL;
@@ -215,15 +226,43 @@ cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error)
   if (count (plan, "steps") == 0 && !cli_context_is_json (context))
     cli_terminal_print (&context->err, CLI_COLOUR_NONE, "%s\n", _ ("There is nothing to adopt."));
   return context->options->plan || count (plan, "steps") == 0 ? CLI_EXIT_DONE
-                                                              : carry_out (command, application, plan, error);
+                                                              : carry_out (command, target, plan, error);
+}
+
+/* @application: the arguments of CreateApplication, for a template with a replicated volume */
+CliExit
+cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error)
+{
+  return run_plan (command,
+                   &(Target){ "/org/cluster/Cluster", "Cluster", "CreateApplication", NULL, application, TRUE }, error);
+}
+
+CliExit
+cli_adopt_run_addition (CliCommand *command, GError **error)
+{
+  CliModel *model = cli_context_open_model (command->context, error);
+  const CliObject *group = model != NULL ? cli_model_find (model, "group", command->words[0], error) : NULL;
+  g_autofree char *path = group != NULL ? g_strdup (group->path) : NULL;
+
+  if (group == NULL)
+    return CLI_EXIT_GENERAL;
+  return run_plan (command, &(Target){ path, "Group", "Replicate", command->words + 1, NULL, TRUE }, error);
 }
 
 CliExit
 cli_adopt_run (CliCommand *command, GError **error)
 {
+  gboolean is_for_guests = command->context->options->guests;
+  Target target = { "/org/cluster/Cluster",
+                    "Cluster",
+                    is_for_guests ? "AdoptGuests" : "Adopt",
+                    is_for_guests ? NULL : command->words,
+                    NULL,
+                    replicates (command->context) };
+
   if (!check_usage (command, error) || cli_context_open_model (command->context, error) == NULL)
     return CLI_EXIT_GENERAL;
   if (command->words[0] == NULL && !command->context->options->guests)
     return list_candidates (command->context, error);
-  return cli_adopt_run_plan (command, NULL, error);
+  return run_plan (command, &target, error);
 }

@@ -6,6 +6,7 @@
 G_BEGIN_DECLS
 
 CliExit cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error);
+CliExit cli_adopt_run_addition (CliCommand *command, GError **error);
 CliExit cli_adopt_run (CliCommand *command, GError **error);
 
 G_END_DECLS

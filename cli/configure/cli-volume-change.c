@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cli-adopt-output.h"
+#include "cli-adopt-progress.h"
 #include "cli-change.h"
 #include "cli-json.h"
 #include "cli-volume.h"
@@ -171,25 +172,46 @@ cli_volume_run_pool (CliCommand *command, GError **error)
     error);
 }
 
-static CliExit
-await_growth (CliContext *context, const char *name, const ClusterVolumeCall *call, GError **error)
+/* Returns the module's last answer. The time limit begins again with each sign of progress. */
+static GVariant *
+follow_growth (CliContext *context, const char *name, const ClusterVolumeCall *call, char **shown, GError **error)
 {
-  for (gint64 end = g_get_monotonic_time () + GROWTH_WAIT; g_get_monotonic_time () < end; g_usleep (GROWTH_PAUSE_US))
+  g_autoptr (GVariant) before = NULL;
+
+  for (gint64 end = G_MAXINT64; g_get_monotonic_time () < end; g_usleep (GROWTH_PAUSE_US))
     {
       const CliObject *resource = find_resource (context, name, error);
       g_autoptr (GVariant) output =
         resource != NULL ? control (context, resource, NULL, call->verb, call->arguments, error) : NULL;
       gboolean is_growing = FALSE;
+      guint percent = 100;
+      const char *step;
 
-      if (output == NULL)
-        return CLI_EXIT_GENERAL;
-      g_variant_lookup (output, "growing", "b", &is_growing);
-      if (!is_growing)
-        return cli_context_is_json (context) ? CLI_EXIT_DONE : report (context, cli_adopt_get_text (output, "message"));
+      if (output == NULL || !g_variant_lookup (output, "growing", "b", &is_growing) || !is_growing)
+        return g_steal_pointer (&output);
+      g_variant_lookup (output, "percent", "u", &percent);
+      if (g_variant_lookup (output, "step", "&s", &step))
+        cli_adopt_show_progress (context, step, (int) MIN (percent, 100), shown);
+      if (before == NULL || !g_variant_equal (before, output))
+        end = g_get_monotonic_time () + GROWTH_WAIT;
+      g_clear_pointer (&before, g_variant_unref);
+      before = g_steal_pointer (&output);
     }
   g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
                        _ ("The volume has not reached its new size yet. For the reason, run: cluster problems"));
-  return CLI_EXIT_GENERAL;
+  return NULL;
+}
+
+static CliExit
+await_growth (CliContext *context, const char *name, const ClusterVolumeCall *call, GError **error)
+{
+  g_autofree char *shown = NULL;
+  g_autoptr (GVariant) output = follow_growth (context, name, call, &shown, error);
+
+  cli_adopt_show_progress (context, NULL, -1, &shown);
+  if (output == NULL)
+    return CLI_EXIT_GENERAL;
+  return cli_context_is_json (context) ? CLI_EXIT_DONE : report (context, cli_adopt_get_text (output, "message"));
 }
 
 CliExit

@@ -33,6 +33,18 @@ describe_use (GPtrArray *copies)
   return g_strdup ("");
 }
 
+static char *
+describe_state (GVariant *volume, GPtrArray *copies)
+{
+  const char *state = cli_adopt_get_text (volume, "state");
+  guint percent;
+
+  for (guint i = 0; i < copies->len && g_str_equal (state, "resynchronizing"); i++)
+    if (g_variant_lookup (copies->pdata[i], "resync-percent", "u", &percent))
+      return g_strdup_printf ("%s %u%%", state, percent);
+  return g_strdup (state);
+}
+
 static void
 print_volumes (CliContext *context, GVariant **volumes, guint count)
 {
@@ -46,6 +58,7 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
       g_autoptr (GPtrArray) copies = cli_adopt_get_list (volumes[i], "copies");
       g_autoptr (GString) nodes = g_string_new (NULL);
       g_autofree char *size = NULL, *joined = NULL, *used = describe_use (copies);
+      g_autofree char *state = describe_state (volumes[i], copies);
       g_auto (GStrv) directories = NULL;
       guint64 bytes = 0;
 
@@ -57,8 +70,7 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
         g_string_append_printf (nodes, j > 0 ? ", %s" : "%s", cli_adopt_get_text (copies->pdata[j], "node"));
       add_cells (context, table,
                  (const char *[]){ cli_adopt_get_text (volumes[i], "name"), cli_adopt_get_text (volumes[i], "group"),
-                                   cli_adopt_get_text (volumes[i], "state"), bytes != 0 ? size : "", used, nodes->str,
-                                   joined, NULL },
+                                   state, bytes != 0 ? size : "", used, nodes->str, joined, NULL },
                  CLI_COLOUR_NONE);
     }
   cli_table_print (table, &context->out, "", !context->options->no_legend);
@@ -67,8 +79,16 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
 static char *
 describe_replication (GVariant *copy)
 {
+  guint64 bytes;
   guint percent;
 
+  if (g_variant_lookup (copy, "resync-percent", "u", &percent)
+      && g_variant_lookup (copy, "out-of-sync-bytes", "t", &bytes))
+    {
+      g_autofree char *rest = g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS);
+
+      return g_strdup_printf (_ ("%s %u%%, %s left"), cli_adopt_get_text (copy, "replication"), percent, rest);
+    }
   if (g_variant_lookup (copy, "resync-percent", "u", &percent)
       || g_variant_lookup (copy, "verify-percent", "u", &percent))
     return g_strdup_printf ("%s %u%%", cli_adopt_get_text (copy, "replication"), percent);

@@ -41,7 +41,7 @@ const CliVerb cli_verbs_daily[] = {
     N_("Move a group to a node. Without a node, the cluster chooses one."),
     "move SQL C\nmove SQL --best --plan\nmove 'SQL Server' B --no-wait" },
   { NULL, "adopt", "Cluster.Adopt", cli_adopt_run, { { CLI_ARGUMENT_TEXT, NULL, "UNIT", CLI_ARGUMENT_OPTIONAL | CLI_ARGUMENT_MANY } },
-    CLI_OPTION_ADOPT | CLI_OPTION_GUESTS | CLI_OPTION_ADDRESS | CLI_OPTION_GROUP | CLI_OPTION_NODE | CLI_OPTION_PLAN | CLI_OPTION_YES
+    CLI_OPTION_ADOPT | CLI_OPTION_VOLUME | CLI_OPTION_GUESTS | CLI_OPTION_ADDRESS | CLI_OPTION_GROUP | CLI_OPTION_NODE | CLI_OPTION_PLAN | CLI_OPTION_YES
       | CLI_OPTION_STRICT | CLI_OPTION_REASON, NULL,
     N_("Take over running systemd units as a new group, without restarting them. Without a unit, list the candidates."),
     "adopt\nadopt mosquitto.service --address=192.0.2.10 --data=none --plan\nadopt unbound --clone --address=192.0.2.53 --data=none\n"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cli-adopt.h"
 #include "cli-verbs-private.h"
 #include "cli-volume.h"
 
@@ -16,6 +17,11 @@ const CliVerb cli_verbs_volume[] = {
   { "volume", "pool", "Cluster.SetAttribute", cli_volume_run_pool, { NODE, TEXT ("VOLUME-GROUP|DISK") }, CHANGE, NULL,
     N_("Name the LVM volume group or the empty disk in which a node keeps its copies, instead of a file."),
     "volume pool A vg0\nvolume pool B /dev/disk/by-id/wwn-0x5000c500a1b2c3d4" },
+  { "volume", "add", "Group.Replicate", cli_adopt_run_addition,
+    { GROUP, { CLI_ARGUMENT_TEXT, NULL, "DIRECTORY", CLI_ARGUMENT_OPTIONAL | CLI_ARGUMENT_MANY } },
+    CLI_OPTION_VOLUME | CLI_OPTION_PLAN | CLI_OPTION_YES | CLI_OPTION_STRICT | CLI_OPTION_REASON, NULL,
+    N_("Copy directories, or the local data, to the volume of a running group. A group without a volume gets one. It restarts once."),
+    "volume add Files /srv/projects\nvolume add SQL --size=20G --plan" },
   { "volume", "grow", "Resource.SetPrivateProperties", cli_volume_run_grow, { GROUP, TEXT ("SIZE") }, CHANGE, NULL,
     N_("Grow a volume and its file system while they are in use."), "volume grow Files 40G" },
   { "volume", "replace", NULL, cli_volume_run_replace, { GROUP, NODE, MAYBE_OBJECT ("node", "NEW-NODE") }, CLI_OPTION_YES, NULL,

@@ -23,6 +23,7 @@ static const Offer offers[] = {
   { "properties", N_("Change the settings"), "resource", "set" },
   { "accept", N_("If the differences are intended, accept them"), "resource", "accept", "path" },
   { "control", N_("Run the control “%s”"), "resource", "control", "control" },
+  { "add-directory", N_("Put the directory on a replicated volume"), "volume", "add", "path" },
   { "grow-volume", N_("Grow the volume"), "volume", "grow", NULL, "SIZE" },
   { "replace-copy", N_("Give up the copy, and make a new one"), "volume", "replace", NULL, "NODE" },
   { "use-copy", N_("Continue with one copy, and overwrite the other"), "volume", "use", NULL, "NODE" },

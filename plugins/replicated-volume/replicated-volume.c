@@ -193,6 +193,17 @@ hand_back (VolumeInstance *instance, GVariant *input, GVariant **output, GError 
   return CLUSTER_RESOURCE_FAILED;
 }
 
+static gboolean
+check_copied (VolumeInstance *instance, GVariant *input, GError **error)
+{
+  VolumeSite site = volume_instance_get_site (instance);
+  g_autofree const char **directories = NULL;
+
+  g_variant_lookup (input, "Directories", "^a&s", &directories);
+  site.directories = directories;
+  return volume_files_check_imported (&site, error);
+}
+
 static ClusterResourceResult
 control_resource (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
@@ -203,6 +214,8 @@ control_resource (ClusterResource *resource, const char *verb, GVariant *input, 
     return CLUSTER_RESOURCE_FAILED;
   if (g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
     return hand_back (instance, input, output, error);
+  if (g_str_equal (verb, "check-copied"))
+    return check_copied (instance, input, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
   result = volume_control_run (instance, verb, input, output, error);
   volume_holder_wake (resource);
   return result;
@@ -254,6 +267,8 @@ static const ClusterPropertySpec properties[] = {
   { "Directories", "as", "@as []", 0, 0, NULL, NULL, CLUSTER_PROPERTY_RESTART,
     N_("Directories whose contents are on the volume") },
   { "Source", "s", "''", 0, 0, NULL, NULL, 0, N_("Node whose files are copied into a new volume") },
+  { "FirstPass", "s", "'auto'", 0, 0, "auto|only|done", NULL, 0,
+    N_("Set by “cluster volume add”: the import ends after its first pass, or that pass is done") },
   { "Network", "s", "''", 0, 0, NULL, NULL, 0,
     N_("Subnet for replication, such as 192.0.2.0/24; if empty, the first cluster network that works") },
   { "Port", "u", "0", 0, 65535, NULL, NULL, 0,

@@ -26,11 +26,39 @@ static void
 copy_originals (VolumeInstance *self, const VolumeSite *site, guint64 size)
 {
   g_autoptr (GError) error = NULL;
-  gboolean is_copied = volume_role_take (self, &error) && volume_import_run (site, FALSE, on_progress, self, &error);
+  g_autofree char *pass = cluster_resource_dup_string (self->resource, "FirstPass");
+  gboolean is_copied = volume_role_take (self, &error)
+                       && (g_strcmp0 (pass, "done") == 0 || volume_import_run (site, FALSE, on_progress, self, &error));
   VOLUME_LOCK (self);
 
-  self->is_copied = is_copied;
+  self->is_copied = is_copied && g_strcmp0 (pass, "only") != 0;
   volume_instance_keep_error (self, &self->import_error, error);
+}
+
+static void
+on_ending (GCancellable *ending, gpointer adding)
+{
+  g_cancellable_cancel (adding);
+}
+
+/* choose() has created the cancellable, so a demotion waits for this. */
+static void
+copy_additions (VolumeInstance *self, const VolumeSite *site, guint64 size)
+{
+  VolumeSite own = *site;
+  gulong handler = g_cancellable_connect (self->ending, G_CALLBACK (on_ending), self->adding, NULL);
+  g_autoptr (GError) error = NULL;
+
+  own.directories = (const char *const *) self->additions;
+  own.cancellable = self->adding;
+  volume_import_begin_addition (&own, on_progress, self, &error);
+  g_cancellable_disconnect (self->ending, handler);
+  g_mutex_lock (&self->lock);
+  volume_instance_keep_error (self, &self->addition_error, error);
+  self->is_added = TRUE;
+  g_clear_object (&self->adding);
+  g_cond_broadcast (&self->added);
+  g_mutex_unlock (&self->lock);
 }
 
 static void
@@ -106,12 +134,18 @@ choose (VolumeInstance *self, guint64 *size)
       || (*size == self->failed_size && g_get_monotonic_time () < self->chores_at))
     return NULL;
   if (!view->record.is_ready)
-    return !self->is_imported && !self->is_copied && self->import_error == NULL && volume_member_is_source (self)
+    return !self->is_imported && !self->is_copied && self->import_error == NULL
+               && g_atomic_int_get (&self->import_percent) < 100 && volume_member_is_source (self)
                && volume_rules_may_promote (view)
              ? copy_originals
              : NULL;
   if (!self->is_imported && !view->state.is_primary)
     return mark_imported;
+  if (self->additions != NULL && !self->is_added && g_atomic_int_get (&self->is_serving))
+    {
+      self->adding = g_cancellable_new ();
+      return copy_additions;
+    }
   if (*size > MAX (self->size, view->record.slots[view->slot].size))
     return extend_copy;
   *size = view->state.capacity;

@@ -146,11 +146,48 @@ apply (VolumeInstance *self, Edit edit, GVariant *input, GError **error)
   return volume_instance_change (self, store_edit, &(Command){ edit, input }, error);
 }
 
-/* Answers "growing" while the volume is on its way to the Size in @input, and otherwise with a message. */
+/* Orders the first pass for the Directories in @input, and answers "unfinished" until it has ended. */
+static gboolean
+copy_ahead (VolumeInstance *self, GVariant *input, GVariant **output, GError **error)
+{
+  g_auto (GStrv) directories = NULL;
+  gboolean is_same, is_finished;
+
+  if (!g_variant_lookup (input, "Directories", "^as", &directories) || !g_atomic_int_get (&self->is_serving))
+    return volume_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("Only the primary can copy directories to the volume"));
+  is_same =
+    self->additions != NULL && g_strv_equal ((const char *const *) self->additions, (const char *const *) directories);
+  if (!is_same && self->adding != NULL)
+    return volume_fail (error, CLUSTER_ERROR_BUSY, _ ("Other directories are being copied to the volume"));
+  is_finished = is_same && self->is_added;
+  if (!is_same || is_finished)
+    {
+      g_strfreev (self->additions);
+      self->additions = is_finished ? NULL : g_steal_pointer (&directories);
+      self->is_added = FALSE;
+      g_atomic_int_set (&self->import_percent, 0);
+    }
+  if (is_finished && self->addition_error != NULL)
+    return volume_fail (error, CLUSTER_ERROR_FAILED, "%s", self->addition_error);
+  *output = g_variant_ref_sink (g_variant_new_parsed ("{'unfinished': <%b>}", !is_finished));
+  return TRUE;
+}
+
+static const char *
+describe_step (const VolumeView *view, guint64 size)
+{
+  if (view->state.link == VOLUME_LINK_COPYING)
+    return _ ("Synchronizing the copies");
+  return view->state.capacity < size ? _ ("Extending the copies") : _ ("Growing the file system");
+}
+
+/* Answers "growing" while the volume is on its way to the Size in @input, with the "step" and the "percent" of a
+ * synchronization. Otherwise it answers with a message. */
 static gboolean
 describe_growth (VolumeInstance *self, GVariant *input, GVariant **output, GError **error)
 {
   const VolumeView *view = &self->view;
+  g_auto (GVariantDict) reply = G_VARIANT_DICT_INIT (NULL);
   const char *text = NULL, *message = NULL;
   guint64 size;
 
@@ -165,8 +202,12 @@ describe_growth (VolumeInstance *self, GVariant *input, GVariant **output, GErro
     return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("The volume cannot grow: %s"), self->growth_error);
   else if (view->state.capacity < size && !volume_rules_is_in_sync (view))
     message = _ ("The volume will grow when both copies are current.");
-  *output = g_variant_ref_sink (
-    g_variant_new_parsed ("{'growing': <%b>, 'message': <%s>}", message == NULL, message != NULL ? message : ""));
+  g_variant_dict_insert (&reply, "growing", "b", message == NULL);
+  g_variant_dict_insert (&reply, "message", "s", message != NULL ? message : "");
+  g_variant_dict_insert (&reply, "step", "s", describe_step (view, size));
+  if (view->state.link == VOLUME_LINK_COPYING)
+    g_variant_dict_insert (&reply, "percent", "u", view->state.percent);
+  *output = g_variant_ref_sink (g_variant_dict_end (&reply));
   return TRUE;
 }
 
@@ -188,6 +229,8 @@ volume_control_run (VolumeInstance *self, const char *verb, GVariant *input, GVa
 
   if (g_str_equal (verb, "growth"))
     return describe_growth (self, input, output, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
+  if (g_str_equal (verb, "copy"))
+    return copy_ahead (self, input, output, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
   for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
     {
       if (!g_str_equal (verb, verbs[i].verb))

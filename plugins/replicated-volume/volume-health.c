@@ -130,6 +130,8 @@ publish_figures (VolumeInstance *self)
   if (!view->record.is_ready && view->state.is_primary)
     g_variant_dict_insert (&figures, "import-percent", "u",
                            self->is_copied ? 100 : g_atomic_int_get (&self->import_percent));
+  else if (self->additions != NULL && !self->is_added)
+    g_variant_dict_insert (&figures, "import-percent", "u", g_atomic_int_get (&self->import_percent));
   if (is_stalled (self))
     g_variant_dict_insert (&figures, "stalled-seconds", "u",
                            (guint) ((g_get_monotonic_time () - self->writable_at) / G_USEC_PER_SEC));

@@ -26,6 +26,10 @@ clear (gpointer data)
   g_free (self->disk_error);
   g_free (self->connection);
   g_free (self->import_error);
+  g_strfreev (self->additions);
+  g_clear_object (&self->adding);
+  g_cond_clear (&self->added);
+  g_free (self->addition_error);
   g_free (self->growth_error);
 }
 
@@ -68,6 +72,7 @@ volume_instance_new (ClusterResource *resource, GError **error)
   self->directories = cluster_resource_dup_strv (resource, "Directories");
   self->ending = g_cancellable_new ();
   g_mutex_init (&self->lock);
+  g_cond_init (&self->added);
   self->drbd.name = g_strconcat ("cluster-", self->name, NULL);
   self->view.slot = VOLUME_NOBODY;
   self->is_in_doubt = self->may_be_mounted = TRUE;

@@ -47,6 +47,11 @@ typedef struct
 
   gboolean is_copied; /* the first pass of the import is done */
   char *import_error;
+  char **additions;     /* further directories whose first pass is wanted, until its result is fetched */
+  gboolean is_added;    /* that pass has ended */
+  GCancellable *adding; /* only while it runs */
+  GCond added;
+  char *addition_error;
   char *growth_error;
   guint64 failed_size;
   gint64 chores_at;

@@ -113,11 +113,27 @@ volume_role_promote (VolumeInstance *self, GError **error)
   return g_cancellable_set_error_if_cancelled (self->ending, error) ? CLUSTER_RESOURCE_FAILED : CLUSTER_RESOURCE_DONE;
 }
 
+/* A copy that went on after the unmount would fill /run. */
+static gboolean
+unmount (VolumeInstance *self, GError **error)
+{
+  VolumeSite site = volume_instance_get_site (self);
+
+  g_mutex_lock (&self->lock);
+  while (self->adding != NULL)
+    {
+      g_cancellable_cancel (self->adding);
+      g_cond_wait (&self->added, &self->lock);
+    }
+  g_clear_pointer (&self->additions, g_strfreev);
+  g_mutex_unlock (&self->lock);
+  return volume_files_unmount (&site, FALSE, error);
+}
+
 gboolean
 volume_role_demote (VolumeInstance *self, GError **error)
 {
-  VolumeSite site = volume_instance_get_site (self);
-  gboolean is_unmounted = volume_files_unmount (&site, FALSE, error);
+  gboolean is_unmounted = unmount (self, error);
   VOLUME_LOCK (self);
 
   g_atomic_int_set (&self->is_serving, FALSE);

@@ -235,7 +235,7 @@ cs_adoption_take_application (const CsAdoptionHost *host, CsRequest *request)
   while (g_variant_iter_next (resources, "(&s&s&s@a{sv}@a{sv})", NULL, &type, NULL, NULL, NULL))
     n_volumes += g_strcmp0 (type, volume_type) == 0 ? 1 : 0;
   existing = cs_model_find (cs_engine_get_model (host->engine), CS_OBJECT_GROUP, name);
-  if ((n_volumes == 0 && !starts) || existing != NULL || cs_adoption_get_flag (request->options, CS_ADOPTION_PLACED))
+  if ((n_volumes == 0 && !starts) || existing != NULL || cs_adoption_get_flag (request->options, CS_VOLUME_PLACED))
     return FALSE;
   if (n_volumes != 1)
     cs_request_return_new_error (

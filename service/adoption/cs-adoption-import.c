@@ -93,23 +93,49 @@ test_originals_current (CsAdoption *self, const char *id)
 }
 
 static const char *
-test_offline (CsAdoption *self, const char *id)
+test_copied (CsAdoption *self, const char *id)
 {
-  CsResource *volume = cs_model_get_resource (self->model, id);
+  const GPtrArray *resources = cs_model_get_group (self->model, id)->resources;
+  GVariant *figures =
+    resources->len > 0
+      ? cs_resource_get_part_on (resources->pdata[0], cs_model_get_local_node_id (self->model))->figures
+      : NULL;
+  guint percent = 0;
 
-  for (guint i = 0; i < volume->parts->len; i++)
-    if (!cs_resource_state_is_down (((CsResource *) volume->parts->pdata[i])->state))
-      return _ ("the volume did not stop");
+  return figures != NULL && g_variant_lookup (figures, "import-percent", "u", &percent) && percent == 100
+           ? NULL
+           : watch_group (self, id);
+}
+
+static gboolean
+is_down (CsResource *resource)
+{
+  gboolean are_down = resource->parts->len > 0 || cs_resource_state_is_down (resource->state);
+
+  for (guint i = 0; i < resource->parts->len; i++)
+    are_down &= is_down (resource->parts->pdata[i]);
+  return are_down;
+}
+
+/* For a group */
+const char *
+cs_adoption_test_offline (CsAdoption *self, const char *id)
+{
+  const GPtrArray *resources = cs_model_get_group (self->model, id)->resources;
+
+  for (guint i = 0; i < resources->len; i++)
+    if (!is_down (resources->pdata[i]))
+      return cs_adoption_format (self, _ ("“%s” did not stop"), cs_resource_get_name (resources->pdata[i]));
   return NULL;
 }
 
-/* Once the import is recorded, the originals may be outdated. */
-static void
-queue_barrier (CsAdoption *self)
+/* If @test fails, nothing that was queued before is undone. */
+void
+cs_adoption_queue_barrier (CsAdoption *self, CsErrandTest test)
 {
   CsErrand *errand = cs_adoption_queue_undo (self, cs_errand_new (self, CS_OBJECT_CLUSTER, "", NULL, NULL));
 
-  errand->test = test_originals_current;
+  errand->test = test;
   errand->is_barrier = TRUE;
 }
 
@@ -125,12 +151,11 @@ queue_attribute_deletion (CsAdoption *self, const char *node, const char *prefix
       self, cs_errand_new (self, CS_OBJECT_CLUSTER, "", "DeleteAttribute", g_variant_new ("(ss)", node, attribute)));
 }
 
-/* The errands that undo it run from the last to the first. They leave the unfinished volume, whose space the next
- * attempt uses. That attempt may have other nodes, so it begins with a new record. */
+/* A failed attempt leaves the unfinished volume, whose space the next one uses. That may have other nodes, so it begins
+ * with a new record. */
 void
-cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments)
+cs_adoption_queue_new_volume (CsAdoption *self)
 {
-  cs_adoption_queue (self, cs_errand_new_creation (self, arguments, FALSE));
   /* An earlier group's promotion score would stop the server before the first copy. */
   for (guint i = 0; i < self->n_nodes; i++)
     queue_attribute_deletion (self, self->nodes[i].name, CS_ATTRIBUTE_SCORE_PREFIX, self->volume.resource);
@@ -144,25 +169,44 @@ cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments)
     cs_adoption_add_step (self, self->volume.is_kept ? "open-volume" : "create-volume",
                           cs_adoption_get_text (self->volume.properties, self->volume.is_kept ? "VolumeName" : "Size"),
                           i);
+}
+
+/* After a failure, stops the group with @stop. Once the import is recorded, the originals may be outdated. */
+void
+cs_adoption_queue_retreat (CsAdoption *self, CsErrand *stop)
+{
+  cs_adoption_queue_barrier (self, test_originals_current);
+  cs_adoption_queue_undo (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, self->group, cs_adoption_test_offline))
+    ->patience_s = IDLE_S;
+  cs_adoption_queue_undo (self, stop);
+  cs_adoption_queue_barrier (self, test_originals_current);
+}
+
+/* The errands that undo it run from the last to the first. */
+void
+cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments)
+{
+  cs_adoption_queue (self, cs_errand_new_creation (self, arguments, FALSE));
+  cs_adoption_queue_new_volume (self);
   for (guint i = 0; i < self->n_units; i++)
     if (cs_adoption_get_flag (self->units[i], "running"))
       cs_adoption_queue_undo (
         self, cs_errand_new_systemctl (self, 0, "start", (const char *[]){ cs_adoption_get_unit (self, i), NULL }));
   cs_adoption_queue_undo (self, cs_errand_new_deletion (self, self->group, "destroy"));
-  queue_barrier (self);
-  cs_adoption_queue_undo (self, cs_errand_new_wait (self, CS_OBJECT_RESOURCE, self->volume.resource, test_offline))
-    ->patience_s = IDLE_S;
-  cs_adoption_queue_undo (self, cs_errand_new (self, CS_OBJECT_GROUP, self->group, "Offline", NULL));
-  queue_barrier (self);
+  cs_adoption_queue_retreat (self, cs_errand_new (self, CS_OBJECT_GROUP, self->group, "Offline", NULL));
+}
+
+/* @group has only a volume with FirstPass=only, whose source is this node. */
+void
+cs_adoption_queue_first_pass (CsAdoption *self, const char *group)
+{
+  cs_adoption_queue (self, cs_errand_new (self, CS_OBJECT_GROUP, group, "Online", NULL));
+  cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, group, test_copied))->patience_s = IDLE_S;
 }
 
 void
-cs_adoption_queue_import (CsAdoption *self)
+cs_adoption_add_import_steps (CsAdoption *self)
 {
-  cs_adoption_queue (self, cs_errand_new (self, CS_OBJECT_GROUP, self->group, "Online", NULL));
-  cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, self->group, test_imported))->patience_s = IDLE_S;
-  if (self->volume.is_kept)
-    return;
   cs_adoption_add_step (self, "import", cs_adoption_join_directories (self), 0);
   cs_adoption_add_step (self, "last-pass", self->group, 0);
   for (guint i = 0; i < self->n_nodes; i++)
@@ -170,11 +214,20 @@ cs_adoption_queue_import (CsAdoption *self)
 }
 
 void
+cs_adoption_queue_import (CsAdoption *self)
+{
+  cs_adoption_queue (self, cs_errand_new (self, CS_OBJECT_GROUP, self->group, "Online", NULL));
+  cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, self->group, test_imported))->patience_s = IDLE_S;
+  if (!self->volume.is_kept)
+    cs_adoption_add_import_steps (self);
+}
+
+void
 cs_adoption_queue_arrival (CsAdoption *self)
 {
   for (guint i = 0; i < self->addresses->len; i++)
     cs_adoption_add_step (self, "add-address", cs_adoption_get_text (self->addresses->pdata[i], "Address"), 0);
-  queue_barrier (self);
+  cs_adoption_queue_barrier (self, test_originals_current);
   cs_adoption_queue_serving (self);
 }
 

@@ -4,13 +4,12 @@
 #include "cs-adoption.h"
 #include "cs-phrase.h"
 #include "cs-round.h"
+#include "cs-volumes.h"
 
 G_BEGIN_DECLS
 
 #define CS_ADOPTION_UNIT_TYPE "generic-service"
 #define CS_ADOPTION_ADDRESS_TYPE "ip-address"
-/* An option of CreateApplication that no client can set: the volume has its nodes. */
-#define CS_ADOPTION_PLACED "volume-placed"
 /* How long an errand waits for the cluster. */
 #define CS_ADOPTION_WAIT_S 45
 
@@ -37,11 +36,13 @@ typedef struct _CsErrand
   GVariant *options;
   const char *node; /* (nullable): the name of the node that is asked */
   CsErrandTest test;
-  guint patience_s;       /* it is repeated for so long while it fails */
-  gboolean is_barrier;    /* if it fails, nothing more is undone */
-  const char *failure;    /* (nullable): precedes its error */
-  struct _CsErrand *undo; /* (nullable): runs if this or a later errand fails */
-  GVariant *output;       /* (nullable): a{sv}, the last value of the answer */
+  guint patience_s;          /* it is repeated for so long while it fails */
+  guint until_s;             /* if not 0, its option `until` is so long after the call */
+  struct _CsErrand *reverts; /* (nullable): its argument is the revision that this one has made */
+  gboolean is_barrier;       /* if it fails, nothing more is undone */
+  const char *failure;       /* (nullable): precedes its error */
+  struct _CsErrand *undo;    /* (nullable): runs if this or a later errand fails */
+  GVariant *output;          /* (nullable): a{sv}, the last value of the answer */
   GError *error;
 } CsErrand;
 
@@ -69,6 +70,7 @@ typedef struct
   GVariant *properties;   /* the private ones */
   const char **owners;    /* the nodes that the caller has named */
   guint port;             /* as the module foresees it; 0: unknown */
+  gboolean exists;        /* the group has it, and the properties name only the directories to add */
   gboolean is_kept;       /* it has the data of a deleted group already */
   gboolean is_unfenced;   /* the group fails over without fencing */
   gboolean may_overlap;   /* and does not wait until the old servers are frozen */
@@ -224,6 +226,12 @@ GVariant *cs_adoption_build_volume (CsAdoption *self, GVariant *common, const ch
 
 /* cs-adoption-import.c */
 void cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments);
+void cs_adoption_queue_new_volume (CsAdoption *self);
+void cs_adoption_queue_barrier (CsAdoption *self, CsErrandTest test);
+void cs_adoption_queue_retreat (CsAdoption *self, CsErrand *stop);
+const char *cs_adoption_test_offline (CsAdoption *self, const char *id);
+void cs_adoption_queue_first_pass (CsAdoption *self, const char *group);
+void cs_adoption_add_import_steps (CsAdoption *self);
 void cs_adoption_queue_import (CsAdoption *self);
 void cs_adoption_queue_arrival (CsAdoption *self);
 void cs_adoption_queue_serving (CsAdoption *self);

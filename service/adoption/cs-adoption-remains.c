@@ -30,9 +30,12 @@ is_described (CsGroup *group, const char *text)
   return group != NULL && g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_DESCRIPTION), text);
 }
 
+/* Such a group tries out addresses, or makes the first copy for another group. */
 static gboolean
 is_trial (CsGroup *group)
 {
+  if (group->resources->len == 1 && cs_group_has_volume (group))
+    return TRUE;
   for (guint i = 0; i < group->resources->len; i++)
     if (!g_str_equal (cs_resource_get_type_name (group->resources->pdata[i]), CS_ADOPTION_ADDRESS_TYPE))
       return FALSE;

@@ -10,6 +10,8 @@
 /* Runs the changes of an adoption one after another. After a failure, it undoes them in reverse order. */
 
 #define REPEAT_MS 200
+/* For a module that answers `unfinished` */
+#define ASK_AGAIN_MS 1000
 
 CsErrand *
 cs_adoption_queue (CsAdoption *self, CsErrand *errand)
@@ -32,7 +34,7 @@ cs_errand_new_creation (CsAdoption *self, GVariant *arguments, gboolean is_plan)
   CsErrand *errand = cs_errand_new (self, CS_OBJECT_CLUSTER, "", "CreateApplication", arguments);
 
   errand->options =
-    cs_adoption_hold (self, g_variant_new_parsed ("{'plan': <%b>, %s: <true>}", is_plan, CS_ADOPTION_PLACED));
+    cs_adoption_hold (self, g_variant_new_parsed ("{'plan': <%b>, %s: <true>}", is_plan, CS_VOLUME_PLACED));
   return errand;
 }
 
@@ -139,6 +141,11 @@ judge_errand (CsAdoption *self)
       cs_adoption_then (self, REPEAT_MS, send_errand);
       return;
     }
+  if (errand->error == NULL && errand->output != NULL && cs_adoption_get_flag (errand->output, "unfinished"))
+    {
+      cs_adoption_then (self, ASK_AGAIN_MS, send_errand);
+      return;
+    }
   g_queue_pop_head (get_queue (self));
   if (errand->undo != NULL)
     g_queue_push_head (&self->undoing, errand->undo);
@@ -174,6 +181,10 @@ cs_adoption_run_script (CsAdoption *self)
     send_errand (self);
   else if (self->failure == NULL)
     review_group (self);
+  else if (self->request->kind == CS_OBJECT_GROUP)
+    cs_request_return_new_error (
+      self->request, CLUSTER_ERROR_MODULE_FAILED,
+      self->has_remains ? _ ("The import failed. %s") : _ ("The import failed and was undone. %s"), self->failure->str);
   else
     cs_request_return_new_error (self->request, CLUSTER_ERROR_MODULE_FAILED,
                                  self->has_remains ? _ ("The adoption failed. %s")

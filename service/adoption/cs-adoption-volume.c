@@ -402,7 +402,8 @@ cs_adoption_judge_volume (CsAdoption *self)
   const char *name = cs_adoption_get_text (self->volume.properties, "VolumeName");
 
   for (guint i = 0; type != NULL && i < type->resources->len; i++)
-    refuse_overlap (self, type->resources->pdata[i]);
+    if (!self->volume.exists || !g_str_equal (cs_resource_get_name (type->resources->pdata[i]), self->volume.resource))
+      refuse_overlap (self, type->resources->pdata[i]);
   for (guint i = 0; i < self->n_nodes; i++)
     {
       const char *reservation = cs_adoption_get_text (self->nodes[i].space->output, "reservation");
@@ -425,7 +426,8 @@ cs_adoption_judge_volume (CsAdoption *self)
     cs_adoption_warn (self, "%s",
                       _ ("/home moves with the group. The standby then lacks its users' files, and a move ends their "
                          "sessions. To replicate less, name each directory with --data, and add --data=none"));
-  judge_failover (self);
+  if (!self->volume.exists)
+    judge_failover (self);
 }
 
 /* Returns the floating entry for CreateApplication. @common may be NULL. */

@@ -82,7 +82,8 @@ cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
   CsModel *model = cs_engine_get_model (host->engine);
   g_autoptr (GError) error = NULL;
   /* A node of 0.5 has no start guards. */
-  gboolean needs_guards = g_str_equal (request->method, "Adopt") || g_str_equal (request->method, "CreateApplication");
+  gboolean needs_guards = g_str_equal (request->method, "Adopt") || g_str_equal (request->method, "CreateApplication")
+                          || g_str_equal (request->method, "Replicate");
   CsAdoption *self;
 
   if (cs_model_get_node (model, cs_model_get_local_node_id (model)) == NULL)
@@ -286,7 +287,14 @@ call (CsErrand *errand, const char *id)
     [CS_OBJECT_RESOURCE] = "org.cluster.Resource",
     [CS_OBJECT_RESOURCE_TYPE] = "org.cluster.ResourceType",
   };
+  guint64 revision = 0;
 
+  if (errand->until_s != 0)
+    errand->options = cs_adoption_hold (
+      errand->adoption,
+      g_variant_new_parsed ("{'until': <%t>}", g_get_real_time () + errand->until_s * G_TIME_SPAN_SECOND));
+  if (errand->reverts != NULL && g_variant_lookup (errand->reverts->output, "revision", "t", &revision))
+    errand->arguments = cs_adoption_hold (errand->adoption, g_variant_new ("(t)", revision));
   cs_round_ask_by_id (errand->adoption->round, NULL,
                       &(CsQuestion){ errand->kind, id, interfaces[errand->kind], errand->method, errand->arguments,
                                      errand->options, .subject = errand, .take = take_answer_cb });

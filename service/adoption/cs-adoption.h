@@ -23,6 +23,7 @@ typedef struct
 void cs_adoption_adopt_units (const CsAdoptionHost *host, CsRequest *request);
 void cs_adoption_adopt_guests (const CsAdoptionHost *host, CsRequest *request);
 gboolean cs_adoption_take_application (const CsAdoptionHost *host, CsRequest *request);
+void cs_adoption_replicate (const CsAdoptionHost *host, CsRequest *request);
 void cs_adoption_list_candidates (const CsAdoptionHost *host, CsRequest *request);
 void cs_adoption_clean_up (const CsAdoptionHost *host);
 void cs_adoption_serve_step (CsMonitors *monitors, CsRequest *request);

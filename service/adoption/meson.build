@@ -10,6 +10,7 @@ adoption_dep = declare_dependency(
     'cs-adoption-group.c',
     'cs-adoption-guests.c',
     'cs-adoption-import.c',
+    'cs-adoption-later.c',
     'cs-adoption-plan.c',
     'cs-adoption-refusals.c',
     'cs-adoption-remains.c',

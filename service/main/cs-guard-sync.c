@@ -25,10 +25,10 @@ struct _CsGuardSync
   CsMonitors *monitors;
   char *directory;
   GCancellable *cancellable;
-  GVariant *wanted;    /* (nullable): the latest list */
-  GVariant *sent;      /* (nullable): the list of the last call */
+  GVariant *wanted;      /* (nullable): the latest list */
+  GVariant *sent;        /* (nullable): the list of the last call */
   GVariant *directories; /* (nullable): those of the volumes that this node may hold */
-  GHashTable *guarded; /* the IDs that may have a guard */
+  GHashTable *guarded;   /* the IDs that may have a guard */
   gboolean is_calling;
   gboolean has_booted; /* no start that the boot has ordered is waiting */
   guint failures;
@@ -222,7 +222,8 @@ update_cb (gpointer user_data)
 
   self->update_id = 0;
   g_variant_get_data (list); /* its strings are borrowed */
-  is_new = self->wanted == NULL || !g_variant_equal (list, self->wanted) || !g_variant_equal (directories, self->directories);
+  is_new =
+    self->wanted == NULL || !g_variant_equal (list, self->wanted) || !g_variant_equal (directories, self->directories);
   if (!is_new)
     return G_SOURCE_REMOVE;
   g_clear_pointer (&self->wanted, g_variant_unref);

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-adoption.h"
 #include "cs-checkpoint-check.h"
+#include "cs-clone.h"
 #include "cs-configuration-calls.h"
 #include "cs-database-cluster.h"
 #include "cs-hand-back.h"
@@ -14,6 +15,7 @@
 #include "cs-port-poll.h"
 #include "cs-raise-level.h"
 #include "cs-service-private.h"
+#include "cs-volumes.h"
 
 /* Dispatches an authorized call to the validation and the handler that cs-method-table.h names. */
 
@@ -373,6 +375,23 @@ provide_volume (CsService *self, CsRequest *request)
   CsAdoptionHost host = get_adoption_host (self);
 
   return !cs_adoption_take_application (&host, request);
+}
+
+/* It runs on the node with the data, and restarts the group. */
+static gboolean
+replicate (CsService *self, CsRequest *request)
+{
+  CsAdoptionHost host = get_adoption_host (self);
+  CsGroup *group = cs_model_get_group (self->model, request->object_id);
+  const char *owner = group != NULL ? cs_group_get_shown_owner (group) : "";
+
+  if (group == NULL || g_variant_lookup (request->options, CS_VOLUME_PLACED, "*", NULL))
+    return TRUE;
+  if (request->timeout_ms == 0)
+    request->timeout_ms = CS_IMPORT_TIMEOUT_MS;
+  if (cs_request_require (request, CS_RIGHT_OPERATE) && !forward (self, request, *owner != '\0' ? owner : NULL))
+    cs_adoption_replicate (&host, request);
+  return FALSE;
 }
 
 /* Among the nodes that continue without quorum, the one with the newest database must begin. */

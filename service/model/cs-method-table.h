@@ -145,6 +145,7 @@ ENGINE_METHOD ("org.cluster.Group", "SetPreferredOwners", "(ao)", CONFIGURE, CHA
 ENGINE_METHOD ("org.cluster.Group", "AddDependency", "(o)", CONFIGURE, CHANGES | EXCLUSIVE, "same-node:b primary:b optional:b start-only:b for-primary:b follow-only:b prefer-node:b", NULL, cs_method_group_add_dependency)
 ENGINE_METHOD ("org.cluster.Group", "RemoveDependency", "(o)", CONFIGURE, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_group_remove_dependency)
 ENGINE_METHOD ("org.cluster.Group", "CreateResource", "(ssa{sv}a{sv})", CONFIGURE, CHANGES | SHARED, NULL, NULL, cs_method_group_create_resource)
+ENGINE_METHOD ("org.cluster.Group", "Replicate", "(as)", CONFIGURE, CHANGES | EXCLUSIVE, "size:s second-node:s", replicate, cs_method_group_take_volume)
 ENGINE_METHOD ("org.cluster.Group", "ClearFailures", "()", OPERATE, CHANGES, "node:o", NULL, cs_method_group_clear_failures)
 ENGINE_METHOD ("org.cluster.Group", "Hold", "()", OPERATE, CHANGES, "until:t", NULL, cs_method_group_hold)
 ENGINE_METHOD ("org.cluster.Group", "Release", "()", OPERATE, CHANGES, NULL, NULL, cs_method_group_release)

@@ -69,22 +69,42 @@ cs_group_is_resynchronizing (CsModel *model, const CsGroup *group)
   return FALSE;
 }
 
-/* Whether the first copy to a volume of the clone @group is under way. Its servers still run on their own files. */
-gboolean
-cs_group_is_importing (const CsGroup *group)
+/* Returns the parts of a volume of @clone of which one reports `imported` as @is_wanted, or NULL. */
+static const GPtrArray *
+find_import (const CsGroup *clone, gboolean is_wanted)
 {
-  for (guint i = 0; i < group->resources->len; i++)
+  for (guint i = 0; i < clone->resources->len; i++)
     {
-      const GPtrArray *parts = ((CsResource *) group->resources->pdata[i])->parts;
+      const GPtrArray *parts = ((CsResource *) clone->resources->pdata[i])->parts;
 
       for (guint j = 0; j < parts->len; j++)
         {
           const CsResource *copy = parts->pdata[j];
           gboolean is_imported;
 
-          if (copy->figures != NULL && g_variant_lookup (copy->figures, "imported", "b", &is_imported) && !is_imported)
-            return cs_resources_find_degradation (parts, "import-failed") == NULL;
+          if (copy->figures != NULL && g_variant_lookup (copy->figures, "imported", "b", &is_imported)
+              && is_imported == is_wanted)
+            return parts;
         }
     }
-  return FALSE;
+  return NULL;
+}
+
+/* Whether the first copy to a volume of the clone @group is under way. Its servers still run on their own files. */
+gboolean
+cs_group_is_importing (const CsGroup *group)
+{
+  const GPtrArray *parts = find_import (group, FALSE);
+
+  return parts != NULL && cs_resources_find_degradation (parts, "import-failed") == NULL;
+}
+
+/* Whether the part @resource runs on a volume that is not known to have its data yet. */
+gboolean
+cs_resource_awaits_import (const CsResource *resource)
+{
+  const CsGroup *clone = resource->group->clone;
+
+  return clone != NULL && !cs_resource_is_instance (resource) && cs_group_has_volume (clone)
+         && find_import (clone, TRUE) == NULL;
 }

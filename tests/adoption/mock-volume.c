@@ -5,25 +5,26 @@
 #include "cluster-resource-health.h"
 
 /* Stands in for replicated-volume in containers, which have no DRBD. The "volume" is a directory in /shared, its nodes
- * are n1 and n2, and it has one directory. The files /shared/slow, fail-copy and fail-last-pass steer an import.
- * The pool "full" is refused, and a replacement only writes its input to /shared/replaced. */
+ * are n1 and n2, and each of its directories is a folder there. The files /shared/slow, fail-copy and fail-last-pass
+ * steer an import. The pool "full" is refused, and a replacement only writes its input to /shared/replaced. */
 
 static const ClusterPropertySpec properties[] = {
   { "VolumeName", "s", "''", 0, 0, NULL, NULL, 0, "Name" },
   { "Size", "s", "''", 0, 0, NULL, NULL, 0, "Size" },
   { "Directories", "as", "@as []", 0, 0, NULL, NULL, 0, "Directories" },
   { "Source", "s", "''", 0, 0, NULL, NULL, 0, "Source" },
+  { "FirstPass", "s", "'auto'", 0, 0, NULL, NULL, 0, "First pass" },
   { "Network", "s", "''", 0, 0, NULL, NULL, 0, "Network" },
   { NULL },
 };
 
-/* @script gets the volume's name as $0, and the directory as $1. */
+/* @script gets the volume's name as $0, and the directories as its arguments. */
 static ClusterResourceResult
 run (ClusterResource *resource, const char *script, GError **error)
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "VolumeName");
   g_auto (GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
-  const char *argv[] = { "/bin/sh", "-ec", script, name, directories[0], NULL };
+  const char *argv[] = { "/bin/sh", "-ec", script, name, directories[0], directories[1], NULL };
   int status;
 
   return g_spawn_sync (NULL, (char **) argv, NULL, 0, NULL, NULL, NULL, NULL, &status, error)
@@ -42,7 +43,8 @@ static gboolean
 is_alive (ClusterResource *resource, GError **error)
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "VolumeName"),
-                  *source = cluster_resource_dup_string (resource, "Source");
+                  *source = cluster_resource_dup_string (resource, "Source"),
+                  *pass = cluster_resource_dup_string (resource, "FirstPass");
   g_autofree char *path = g_strconcat ("/shared/volume.", name, NULL), *key = g_path_get_basename (path);
   gboolean is_source = g_str_equal (source, cluster_resource_get_node_name (resource)), is_ready = exists (path);
   gboolean is_copied = is_source && !exists ("/shared/slow") && !exists ("/shared/fail-copy");
@@ -56,7 +58,7 @@ is_alive (ClusterResource *resource, GError **error)
                        : g_variant_new_parsed ("{'imported': <false>, 'import-percent': <%u>}", is_copied ? 100 : 40));
   if (!is_ready && exists ("/shared/fail-copy"))
     cluster_resource_set_degraded (resource, "import-failed", "The first copy has failed", NULL);
-  if (is_ready || is_copied)
+  if (is_ready || (is_copied && !g_str_equal (pass, "only")))
     cluster_resource_set_promotion_score (resource, NULL, 100, CLUSTER_ATTRIBUTE_REBOOT, NULL);
   return TRUE;
 }
@@ -71,8 +73,10 @@ static ClusterResourceResult
 promote (ClusterResource *resource, GError **error)
 {
   if (!exists ("/shared/fail-last-pass"))
-    return run (resource, "[ -e /shared/volume.$0 ] || cp -a $1 /shared/volume.$0; mount --bind /shared/volume.$0 $1",
-                error);
+    return run (
+      resource,
+      "for each; do to=/shared/volume.$0/${each##*/}; mkdir -p ${to%/*} $each; [ -e $to ] || cp -a $each $to; mount --bind $to $each; done",
+      error);
   cluster_resource_set_degraded (resource, "import-failed", "The last pass has failed", NULL);
   g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_FAILED, "The last pass has failed");
   return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
@@ -81,7 +85,7 @@ promote (ClusterResource *resource, GError **error)
 static ClusterResourceResult
 unmount (ClusterResource *resource, GError **error)
 {
-  return run (resource, "! mountpoint -q $1 || umount $1", error);
+  return run (resource, "for each; do ! mountpoint -q $each || umount $each; done", error);
 }
 
 static void
@@ -134,9 +138,18 @@ control_resource (ClusterResource *resource, const char *verb, GVariant *input, 
       return g_file_set_contents ("/shared/replaced", text, -1, error) ? CLUSTER_RESOURCE_DONE
                                                                        : CLUSTER_RESOURCE_FAILED;
     }
+  if (g_str_equal (verb, "check-copied"))
+    return run (resource, "exec mountpoint -q $2", error);
+  if (g_str_equal (verb, "copy"))
+    {
+      *output = g_variant_new_parsed ("{'unfinished': <%b>}", exists ("/shared/slow"));
+      return run (resource, "touch /shared/copying; [ ! -e /shared/fail-copy ]", error);
+    }
   if (!g_str_equal (verb, "growth"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
-  *output = g_variant_new_parsed (n_questions++ == 0 ? "{'growing': <true>}" : "{'message': <'It has grown.'>}");
+  *output =
+    g_variant_new_parsed (n_questions++ == 0 ? "{'growing': <true>, 'step': <'Synchronizing'>, 'percent': <@u 45>}"
+                                             : "{'message': <'It has grown.'>}");
   return CLUSTER_RESOURCE_DONE;
 }
 

@@ -85,11 +85,13 @@ within 90 on n1 sh -c 'cluster problems | grep "being copied to its new volume"'
 [ "$(process_of_service n1 wiki)" = "$process" ] || wrong "the server was stopped before the first copy had ended"
 rm "$shared/slow"
 wait "$adoption"
+says 0 'last pass of the import' events
+[[ ! $(on n1 cluster events) =~ stray|format=1 ]] || wrong "the events have a stray copy or a record"
 says 0 '' drill wiki --yes
 within 60 is_quiet
 says 0 'fails over without fencing' status
 says 0 '"state":"healthy"' volume show wiki --json
-says 0 'has grown' volume grow wiki 2G
+says 0 'Synchronizing: 40%.*has grown' volume grow wiki 2G
 says 2 'has the other copy' volume replace wiki n2 n1 --yes
 says 0 'being replaced' volume replace wiki n2 --yes
 says 5 'uses this volume' volume delete wiki --yes
@@ -112,3 +114,59 @@ says 0 '' offline wiki
 says 0 '' group delete wiki --destroy --yes
 says 0 'Deleted' volume delete wiki --yes
 says 0 '^$' volume list --no-legend
+
+step "a group with local data gets a volume; a failure leaves it as it was"
+rm -r "$shared/volume.wiki"
+for node in n1 n2; do
+  within 30 on $node rm /etc/systemd/system/wiki.service.d/cluster-storage.conf
+  on $node systemctl daemon-reload
+done
+on n1 sh -ec 'echo local >/srv/wiki/index.html; systemctl start wiki'
+says 0 'is online' adopt wiki --address=10.77.1.101 --data=local --yes
+add=(volume add wiki --size=1G --second-node=n2 --yes)
+configuration=$(on n1 cluster config export | sed '/^#/d')
+process=$(process_of_service n1 wiki)
+within 60 on n3 cluster "${add[@]}" --plan
+says 0 'Copy /srv/wiki from n1.*last pass' "${add[@]}" --plan
+touch "$shared/fail-copy"
+says 7 'was undone.*first copy has failed' "${add[@]}"
+mv "$shared/fail-copy" "$shared/slow"
+on n3 cluster "${add[@]}" &
+addition=$!
+within 90 on n1 sh -c 'cluster problems | grep "being copied to its new volume"'
+serves 10.77.1.101 local
+on n1 systemctl restart clusterd
+! wait "$addition" || wrong "the interrupted command has succeeded"
+within 90 on n1 sh -c 'cluster group show wiki && ! cluster group show wiki-import'
+[ "$(process_of_service n1 wiki)" = "$process" ] || wrong "the server was restarted"
+mv "$shared/slow" "$shared/fail-last-pass"
+within 60 on n1 cluster "${add[@]}" --plan
+says 7 'was undone.*last pass has failed' "${add[@]}"
+within 30 serves 10.77.1.101 local
+diff <(echo "$configuration") <(on n1 cluster config export | sed '/^#/d')
+rm "$shared/fail-last-pass"
+within 60 on n1 cluster "${add[@]}" --plan
+says 0 'is online' "${add[@]}"
+[[ ! $(on n1 cluster config export) =~ FirstPass|wiki-import ]] || wrong "the import has left something behind"
+says 0 '' move wiki n2
+serves 10.77.1.101 local
+
+step "a new directory is a problem, whose remedy adds it on the node that has it"
+on n2 sh -ec 'mkdir /srv/files; echo added >/srv/files/index.html'
+for node in n1 n2; do
+  on $node sh -ec 'mkdir -p /srv/files; sed -i "/^ExecStart/a ReadWritePaths=/srv/files" /etc/systemd/system/wiki.service; systemctl daemon-reload'
+done
+on n1 cluster resource probe wiki-service
+within 90 on n1 sh -c 'cluster problems --json | grep "add-directory.*cluster volume add wiki /srv/files"'
+says 5 'has a volume already' volume add wiki /srv/files --size=2G
+process=$(process_of_service n2 wiki)
+touch "$shared/slow"
+says 0 'Copy /srv/files from n2.*is online' volume add wiki /srv/files --yes &
+addition=$!
+within 30 test -e "$shared/copying"
+[ "$(process_of_service n2 wiki)" = "$process" ] || wrong "the server was stopped before the first copy had ended"
+rm "$shared/slow"
+wait "$addition"
+says 0 '' move wiki n1
+on n1 grep -x added /srv/files/index.html
+within 60 on n1 sh -c '! cluster problems | grep "stays behind"'

@@ -135,6 +135,8 @@ test('volume-pool-file', executable('test-volume-pool-file', 'test-volume-pool-f
   dependencies: [module_host_dep, volume_storage_dep]), suite: 'plugins', env: test_env, timeout: 120)
 test('volume-storage', executable('test-volume-storage', 'test-volume-storage.c', 'mount-fixture.c', include_directories: root_inc,
   dependencies: [module_host_dep, volume_storage_dep]), suite: ['plugins', 'tier2'], env: test_env, timeout: 300)
+test('volume-standby', executable('test-volume-standby', 'test-volume-standby.c', 'mount-fixture.c', include_directories: root_inc,
+  dependencies: [module_host_dep, volume_storage_dep]), suite: ['plugins', 'tier2'], env: test_env, timeout: 300)
 test('type-probes', executable('test-type-probes', 'test-type-probes.c', 'cable-fixture.c', 'mount-fixture.c', include_directories: root_inc,
   dependencies: module_host_dep), suite: 'plugins', env: type_env, depends: [stray, modules], timeout: 120)
 test('ocf-probe', executable('test-ocf-probe', 'test-ocf-probe.c', 'agent-fixture.c', include_directories: root_inc,

@@ -1,137 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <check.h>
-#include <fcntl.h>
-#include <stdio.h>
-#include <sys/mman.h>
-#include <sys/stat.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include "cluster-resource-private.h"
-#include "cluster-review-private.h"
-#include "cluster-run.h"
-#include "mount-durability.h"
-#include "mount-fixture.h"
-#include "volume-directories.h"
-#include "volume-disk.h"
-#include "volume-files.h"
-#include "volume-import.h"
-#include "volume-locks.h"
-#include "volume-pool.h"
-#include "volume-preflight.h"
-#include "volume-tool.h"
-#include "volume-users.h"
-
-/* A loop device stands in for DRBD. Its image is on a file system of its own, and freezing that suspends it. The
- * originals are on the fixture's device, at /mnt. */
-
-#define ROOT "/run/cluster-volumes/shop"
-#define SH(...) ck_assert (fixture_run (__VA_ARGS__))
-#define PASSES(call) check_result (call, NULL, __LINE__)
-#define FAILS(call, text) check_result (call, text, __LINE__)
-#define IMPORT(is_last) volume_import_run (&site, is_last, NULL, NULL, &error)
-
-static ModuleHost *host;
-static VolumeSite site = { .id = "shop" };
-static const char *directories[5];
-static GVariant *state;
-static GError *error;
-
-static void
-check_result (gboolean is_done, const char *text, int line)
-{
-  const char *message = error != NULL ? error->message : "no error";
-
-  ck_assert_msg (text == NULL ? is_done && error == NULL : !is_done && strstr (message, text) != NULL, "line %d: %s",
-                 line, message);
-  g_clear_error (&error);
-}
-
-static GVariant *
-answer (gpointer data, const char *method, GVariant *arguments, GVariant *options, GCancellable *stop, GError **unused)
-{
-  if (g_str_equal (method, "SaveState"))
-    {
-      g_variant_unref (state);
-      state = g_variant_lookup_value (options, "value", NULL);
-    }
-  return g_variant_ref_sink (g_variant_new ("(@a{sv}tb)", state, (guint64) 0, TRUE));
-}
-
-static gboolean
-is_degraded (const char *text)
-{
-  g_autofree char *all =
-    site.resource->degradations != NULL ? g_variant_print (site.resource->degradations, FALSE) : NULL;
-
-  return all != NULL && strstr (all, text) != NULL;
-}
-
-static void
-set_up (void)
-{
-  SH (
-    "fsfreeze -u /run/disk 2>/dev/null; umount -qA %s; while umount -qR /mnt 2>/dev/null; do :; done; blkdiscard -f %s 2>/dev/null",
-    site.device, site.device);
-  SH ("mkfs.ext4 -qF -I 256 %s && mount %s /mnt && mkdir /mnt/a && echo old >/mnt/a/file", fixture.device,
-      fixture.device);
-  host = module_host_new (NULL, "replicated-volume", "shop-volume", "@a{sv} {}");
-  state = g_variant_ref_sink (g_variant_new_parsed ("{'secret': <'kept'>}"));
-  site.resource = module_host_get_resource (host);
-  site.resource->ask = answer;
-  site.directories = directories;
-  directories[0] = "/mnt/a";
-}
-
-static void
-tear_down (void)
-{
-  PASSES (volume_files_unmount (&site, FALSE, &error));
-  PASSES (volume_locks_keep (NULL, &error));
-  SH ("! grep -E 'cluster-(volume|standby)' /proc/self/mountinfo && [ -z \"$(ls /var/lib)\" ]");
-  module_host_free (host);
-}
-
-static void
-restart (void)
-{
-  PASSES (volume_files_unmount (&site, FALSE, &error));
-  PASSES (volume_files_mount (&site, &error));
-  volume_files_touch (&site);
-  PASSES (volume_files_check (&site, &error));
-}
-
-static void
-take_over (void)
-{
-  PASSES (IMPORT (TRUE));
-  restart ();
-}
-
-/* Returns when @script has printed something. */
-static GPid
-start (const char *script)
-{
-  GPid pid;
-  int output;
-
-  ck_assert (g_spawn_async_with_pipes (NULL, (char **) CLUSTER_ARGV ("/bin/sh", "-c", script), NULL,
-                                       G_SPAWN_DO_NOT_REAP_CHILD, NULL, NULL, &pid, NULL, &output, NULL, NULL));
-  ck_assert_int_eq (read (output, &(char){ 0 }, 1), 1);
-  close (output);
-  return pid;
-}
-
-static void
-assert_killed (GPid pid)
-{
-  int status;
-
-  ck_assert_int_eq (waitpid (pid, &status, 0), pid);
-  ck_assert_int_eq (status, SIGKILL);
-}
+#include "volume-fixture.h"
 
 static char *
 map (const char *path)
@@ -259,60 +129,6 @@ START_TEST (a_directory_is_added_where_the_service_ran)
   restart ();
   ck_assert (is_degraded ("not replicated"));
   SH ("grep -qx old /mnt/a/file");
-}
-END_TEST
-
-START_TEST (a_standby_takes_no_writes)
-{
-  const char *refuses = "! mkdir /mnt/a/in/new 2>/dev/null && ! touch /mnt/a/new /mnt/a/in/new 2>/dev/null && [ ! -e /mnt/a/new ]";
-
-  SH ("mkdir /mnt/a/in /mnt/a/maildrop");
-  take_over ();
-  /* A restored backup of the standby must not get the volume locked. */
-  SH ("touch /mnt/a/README.cluster-volume");
-  PASSES (volume_locks_keep (directories, &error));
-  SH ("echo mail >/mnt/a/maildrop/1 && touch /mnt/a/in/served");
-  PASSES (volume_files_unmount (&site, FALSE, &error));
-  SH ("%s && rm -r /mnt/a.before-cluster", refuses);
-  volume_files_tend_standby (&site);
-  ck_assert (!is_degraded (""));
-  SH ("touch /mnt/a/maildrop/2 && ! echo mail >/mnt/a/maildrop/2 2>/dev/null");
-  PASSES (volume_locks_admit_installer (getpid (), &error));
-  SH ("%s", refuses);
-  restart ();
-  SH ("grep -qx mail /mnt/a/maildrop/1 && echo more >/mnt/a/maildrop/2");
-  /* As after a hand-back */
-  PASSES (volume_locks_keep (NULL, &error));
-  PASSES (volume_files_check (&site, &error));
-  PASSES (volume_files_unmount (&site, FALSE, &error));
-  SH ("rm -r /mnt/a");
-}
-END_TEST
-
-START_TEST (only_a_running_installer_may_write)
-{
-  GPid installer = start ("echo; exec sleep 60");
-
-  SH ("ln -s /mnt/a /var/lib/app");
-  directories[0] = "/var/lib/app";
-  take_over ();
-  PASSES (volume_files_unmount (&site, FALSE, &error));
-  for (int i = 0; i < 2; i++)
-    {
-      PASSES (volume_locks_admit_installer (installer, &error));
-      volume_files_tend_standby (&site);
-      SH ("mkdir -p /mnt/a/in && echo flag >>/mnt/a/in/flag && chown -R 1 /mnt/a");
-      if (i == 0)
-        PASSES (volume_locks_admit_installer (0, &error));
-      else
-        {
-          kill (installer, SIGKILL);
-          assert_killed (installer);
-          volume_files_tend_standby (&site);
-        }
-      SH ("! (echo late >>/mnt/a/in/flag || touch /mnt/a/in/late) 2>/dev/null");
-    }
-  SH ("rm /var/lib/app");
 }
 END_TEST
 
@@ -497,24 +313,15 @@ START_TEST (a_server_must_sync_or_be_fenced)
 }
 END_TEST
 
-static int
-run_tests (void)
+static void
+add_tests (TCase *tests)
 {
-  Suite *suite = suite_create ("volume-storage");
-  TCase *tests = tcase_create ("files");
-  SRunner *runner = srunner_create (suite);
-  int n_failed;
-
-  tcase_add_checked_fixture (tests, set_up, tear_down);
-  tcase_set_timeout (tests, 60);
   tcase_add_test (tests, everything_arrives);
   tcase_add_test (tests, the_last_pass_misses_no_change);
   tcase_add_test (tests, a_refused_import_changes_nothing);
   tcase_add_test (tests, an_import_is_repeatable_until_the_first_use);
   tcase_add_test (tests, a_mount_point_keeps_its_originals_inside);
   tcase_add_test (tests, a_directory_is_added_where_the_service_ran);
-  tcase_add_test (tests, a_standby_takes_no_writes);
-  tcase_add_test (tests, only_a_running_installer_may_write);
   tcase_add_test (tests, only_a_full_volume_stays_healthy);
   tcase_add_test (tests, the_device_is_released_in_every_namespace);
   tcase_add_test (tests, no_frozen_write_is_acknowledged);
@@ -523,35 +330,4 @@ run_tests (void)
   tcase_add_test (tests, bad_input_is_refused);
   tcase_add_test (tests, the_accounts_must_work_on_both_nodes);
   tcase_add_test (tests, a_server_must_sync_or_be_fenced);
-  suite_add_tcase (suite, tests);
-  srunner_run_all (runner, CK_ENV);
-  n_failed = srunner_ntests_failed (runner);
-  srunner_free (runner);
-  return n_failed == 0 ? 0 : 1;
-}
-
-int
-main (int argc, char **argv)
-{
-  g_autofree char *device = NULL;
-  int status = 77;
-
-  /* The tests kill processes, so they get a PID namespace, with a shell as its init. */
-  if (argc == 1 && fixture_run ("unshare --pid --fork --mount-proc true"))
-    execlp ("unshare", "unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-c", "\"$0\" inside; exit", argv[0],
-            NULL);
-  if (fixture_open () && argc > 1
-      && fixture_run (
-        "which rsync setfacl my_print_defaults >/dev/null && mount -t tmpfs none /var/lib && mount -t tmpfs none /run && cd /run && mkdir disk"
-        " && mkfs.ext4 -q image 64M >/dev/null && mount -o loop image disk && truncate -s 32M disk/volume")
-      && g_spawn_command_line_sync ("losetup --find --show /run/disk/volume", &device, NULL, NULL, NULL))
-    {
-      site.device = g_strstrip (device);
-      status = run_tests ();
-      fixture_run ("fsfreeze -u /run/disk 2>/dev/null; losetup --detach %s", device);
-    }
-  else
-    puts ("needs root, loop devices, rsync, acl and MariaDB");
-  fixture_close ();
-  return status;
 }

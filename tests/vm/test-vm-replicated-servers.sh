@@ -4,15 +4,18 @@
 # Postfix with Dovecot, PostgreSQL and Samba run on n1 as plain servers. Each moves to a replicated volume with one
 # command, passes a drill, and survives a power cut in a cluster without fencing.
 #
-#   test-vm-replicated-servers.sh BUILD_DIRECTORY [refusals|mail|db|files]...
+#   test-vm-replicated-servers.sh BUILD_DIRECTORY [refusals|later|mail|db|files]...
+#
+# With "later", Samba is adopted with local data first, and gets its volume and a second share afterward.
 # shellcheck disable=SC2317 # the functions are called by the name of their group
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")/../lab
 # shellcheck source=tests/lab/vm-frame.sh
 . "$here/vm-frame.sh"
 
-[ $# -gt 1 ] || set -- "$1" refusals mail db files
-read -ra groups <<<"$(printf '%s\n' "${@:2}" | sed /refusals/d | paste -sd ' ')"
+[ $# -gt 1 ] || set -- "$1" refusals later mail db files
+read -ra groups <<<"$(printf '%s\n' "${@:2}" | sed '/refusals/d; /later/d' | paste -sd ' ')"
+[[ " ${*:2} " != *" later "* ]] || is_later=1
 declare -A addresses=([mail]=10.77.1.101 [db]=10.77.1.102 [files]=10.77.1.103)
 
 client () { "$lab" client timeout 120 "$@"; }
@@ -62,7 +65,23 @@ start_files ()
       >/etc/samba/smb.conf" n1 n2
   on n1 sh -ec 'printf "secret\nsecret\n" | smbpasswd -s -a ann; systemctl start smbd'
 }
-move_files () { create files samba-share --set=size=64M --set=directory=/srv/share; }
+move_files ()
+{
+  [ -n "${is_later:-}" ] || { create files samba-share --set=size=64M --set=directory=/srv/share; return; }
+  on n1 cluster adopt smbd --group=files "--address=${addresses[files]}" --data=local --harmless-copies --yes
+  within 120 on n1 cluster volume add files --size=64M --second-node=n2 --plan
+  on n3 cluster volume add files --size=64M --second-node=n2 --yes
+}
+add_share ()
+{
+  on_each "printf '%s\n' '[projects]' 'path = /srv/projects' 'read only = no' >>/etc/samba/smb.conf" n1 n2
+  on n1 sh -ec 'install -d -o ann /srv/projects; smbcontrol smbd reload-config'
+  echo plan | client smbclient "//${addresses[files]}/projects" --user=ann%secret --timeout=60 --command='put - plan'
+  within 180 on n1 sh -c 'cluster problems | grep "cluster volume add files /srv/projects"'
+  on n3 cluster volume add files /srv/projects --yes
+  is_refused 'on the volume already' on n1 cluster volume add files /srv/projects --yes
+  within 60 on n2 test -e /srv/projects/README.cluster-volume
+}
 smb () { client smbclient "//$1/share" --user=ann%secret --timeout=60 --command="$2"; }
 store_files () { echo "$2" | smb "$1" "put - $2"; }
 has_files () { smb "$1" "get $2 -" | grep -x "$2" >/dev/null; }
@@ -75,6 +94,26 @@ for_each_group ()
   for group in "${groups[@]}"; do
     within 400 "$1_$group" "${addresses[$group]}" "$2"
   done
+}
+
+# Package scripts that are run as in an upgrade must succeed, and everything else must fail.
+check_standby ()
+{
+  local group
+  local -A directories=([mail]=/var/spool/postfix [db]=/var/lib/postgresql [files]=/var/lib/samba)
+  local -A packages=([mail]=postfix [db]=postgresql-common [files]=samba)
+
+  for group in "${groups[@]}"; do
+    within 60 on n2 sh -c "find ${directories[$group]} -name README.cluster-volume | xargs lsattr -l | grep Immutable"
+    on n2 sh -ec "sed -i '/^Package: ${packages[$group]}\$/,/^\$/s/ok installed/ok half-configured/' /var/lib/dpkg/status
+      DEBIAN_FRONTEND=noninteractive dpkg --configure ${packages[$group]}"
+  done
+  [[ " ${groups[*]} " != *" files "* ]] || is_refused 'not permitted' on n2 touch /srv/share/scan /var/lib/samba/new
+  [[ " ${groups[*]} " == *" mail "* ]] || return 0
+  is_refused 'No space left' on n2 sh -c 'echo Hello | timeout 60 sendmail root'
+  on n2 cluster alert create ops --mail=root@localhost
+  is_refused 'No space left' on n2 cluster alert test ops
+  on n2 cluster alert delete ops --yes
 }
 
 # It needs the group mail.
@@ -116,6 +155,14 @@ for group in "${groups[@]}"; do
 done
 for_each_group has first
 within 400 are_healthy
+step "the standby takes no writes, except from packages"
+check_standby
+if [ -n "${is_later:-}" ]; then
+  step "a second share joins the volume"
+  add_share
+  within 400 are_healthy
+fi
+[[ ! $(on n1 cluster events) =~ stray\ copy|format=1 ]] || wrong "the events have a stray copy or a record"
 on_each sync
 
 if [[ " ${groups[*]} " == *" files "* ]]; then
@@ -138,6 +185,7 @@ for_each_group has second
 for_each_group has first
 for_each_group has second
 [ "${letter:-}" = "${letter:+$(describe_letter n2)}" ] || wrong "a file's attributes have changed: $(describe_letter n2)"
+[ -z "${is_later:-}" ] || on n2 grep -x plan /srv/projects/plan
 for_each_group store third
 
 step "n1 returns, and catches up"
@@ -145,3 +193,12 @@ step "n1 returns, and catches up"
 within 400 are_healthy
 for_each_group has third
 [ -z "${letter:-}" ] || on n1 test -f /home.before-cluster/ann/letter
+
+step "a hand-back leaves nothing locked"
+for group in "${groups[@]}"; do
+  on n1 cluster group delete "$group" --keep-running --yes
+done
+for node in n1 n2; do
+  within 120 on $node test ! -e /var/lib/cluster-locks
+done
+[[ " ${groups[*]} " != *" files "* ]] || on n1 touch /srv/share/scan

@@ -173,6 +173,12 @@ volume_import_run (const VolumeSite *site, gboolean is_last, VolumeProgressFunc 
 }
 
 gboolean
+volume_import_begin_addition (const VolumeSite *site, VolumeProgressFunc progress, gpointer data, GError **error)
+{
+  g_assert_not_reached ();
+}
+
+gboolean
 volume_files_mount (const VolumeSite *site, GError **error)
 {
   return site->resource->is_mounted = site->resource->has_users = world_pause (site->resource, "mount", error);

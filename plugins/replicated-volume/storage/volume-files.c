@@ -123,7 +123,8 @@ bind_imported (const VolumeSite *site, GError **error)
     {
       g_autofree char *directory = g_uri_unescape_string (keys->pdata[i], NULL);
 
-      if (volume_directories_overlap (site->directories, directory) && !bind_directory (site, keys->pdata[i], directory, error))
+      if (volume_directories_overlap (site->directories, directory)
+          && !bind_directory (site, keys->pdata[i], directory, error))
         return FALSE;
     }
   return keys != NULL;
@@ -261,6 +262,16 @@ volume_files_check (const VolumeSite *site, GError **error)
   return TRUE;
 }
 
+gboolean
+volume_files_check_imported (const VolumeSite *site, GError **error)
+{
+  for (guint i = 0; site->directories != NULL && site->directories[i] != NULL; i++)
+    if (!is_on_volume (site, site->directories[i]))
+      return volume_fail (error, CLUSTER_ERROR_FAILED,
+                          _ ("'%s' is not on the volume; `cluster problems` has the reason"), site->directories[i]);
+  return TRUE;
+}
+
 /* Returns whether the saved state says so. */
 static gboolean
 save_needs_fencing (ClusterResource *resource, gboolean needs_fencing, GError **error)
@@ -355,8 +366,9 @@ volume_files_tend_standby (const VolumeSite *site)
     {
       g_autoptr (GError) error = NULL;
       g_autofree char *directory = g_uri_unescape_string (keys[i], NULL);
-      g_autofree char *path =
-        directory != NULL && volume_directories_overlap (site->directories, directory) ? volume_directories_locate (directory, NULL) : NULL;
+      g_autofree char *path = directory != NULL && volume_directories_overlap (site->directories, directory)
+                                ? volume_directories_locate (directory, NULL)
+                                : NULL;
 
       if (path == NULL)
         continue;

@@ -18,6 +18,8 @@ gboolean volume_files_unmount (const VolumeSite *site, gboolean is_final, GError
 gboolean volume_files_is_mounted (const VolumeSite *site);
 /* Whether the mounts are in place and writable. Sets the degradation "disk-full". Does not touch the device. */
 gboolean volume_files_check (const VolumeSite *site, GError **error);
+/* Whether the site's directories are on the mounted volume. */
+gboolean volume_files_check_imported (const VolumeSite *site, GError **error);
 /* Returns how many percent of the mounted file system are in use. Does not touch the device. */
 guint volume_files_get_used_percent (const VolumeSite *site);
 /* Writes one block of the mounted file system again, and waits for the disks. */

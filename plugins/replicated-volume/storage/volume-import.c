@@ -41,6 +41,8 @@ typedef struct
   gboolean is_last;
   VolumeProgressFunc progress;
   gpointer data;
+  guint64 taken_blocks; /* by other directories */
+  guint64 taken_inodes;
   VolumeSurvey survey;
 } Pass;
 
@@ -128,7 +130,9 @@ survey_before (Pass *self, GError **error)
         return FALSE;
     }
   return statfs (root, &room) != 0
-         || volume_survey_check_fit (&self->survey, (guint64) room.f_blocks * room.f_bsize, room.f_files, error);
+         || volume_survey_check_fit (&self->survey,
+                                     (room.f_blocks - MIN (room.f_blocks, self->taken_blocks)) * room.f_bsize,
+                                     room.f_files - self->taken_inodes, error);
 }
 
 static gboolean
@@ -158,9 +162,9 @@ on_tick (gpointer data)
   g_autofree char *root = volume_root_build_path (self->site, NULL, NULL);
   struct statfs info;
 
-  if (self->progress != NULL && statfs (root, &info) == 0)
+  if (self->progress != NULL && statfs (root, &info) == 0 && info.f_blocks - info.f_bavail >= self->taken_blocks)
     self->progress (
-      MIN (99, (guint64) (info.f_blocks - info.f_bfree) * info.f_bsize * 100 / MAX (self->survey.bytes, 1)),
+      MIN (99, (info.f_blocks - info.f_bavail - self->taken_blocks) * info.f_bsize * 100 / MAX (self->survey.bytes, 1)),
       self->data);
 }
 
@@ -270,15 +274,43 @@ volume_import_run (const VolumeSite *site, gboolean is_last, VolumeProgressFunc 
   return TRUE;
 }
 
+/* An unfinished copy must not take the space of the other directories. */
+static gboolean
+discard (const VolumeSite *site, GError **error)
+{
+  g_autofree char *incoming = volume_root_build_path (site, VOLUME_ROOT_INCOMING, NULL),
+                  *stamps = volume_root_build_path (site, VOLUME_ROOT_STAMPS, NULL);
+
+  return volume_tool_follow (site, CLUSTER_ARGV ("rm", "-rf", "--one-file-system", stamps, incoming), NULL, NULL, NULL,
+                             error);
+}
+
+gboolean
+volume_import_begin_addition (const VolumeSite *site, VolumeProgressFunc progress, gpointer data, GError **error)
+{
+  g_autoptr (GPtrArray) directories = volume_directories_resolve (site->directories, error);
+  g_autofree char *root = volume_root_build_path (site, NULL, NULL);
+  Pass pass = { .site = site, .directories = directories, .progress = progress, .data = data };
+  struct statfs info;
+
+  if (directories == NULL || !discard (site, error))
+    return FALSE;
+  if (statfs (root, &info) != 0)
+    return volume_fail_on_path (error, root);
+  pass.taken_blocks = info.f_blocks - info.f_bavail;
+  pass.taken_inodes = info.f_files - info.f_ffree;
+  if (run_pass (&pass, error))
+    return TRUE;
+  discard (site, NULL);
+  return FALSE;
+}
+
 gboolean
 volume_import_add (const VolumeSite *site, GPtrArray *directories, GError **error)
 {
-  g_autofree char *incoming = volume_root_build_path (site, VOLUME_ROOT_INCOMING, NULL);
   Pass pass = { .site = site, .directories = directories, .is_last = TRUE };
+  gboolean is_done = run_pass (&pass, error);
 
-  if (run_pass (&pass, error))
-    return TRUE;
-  /* The partial copy must not take the space of the other directories. */
-  volume_tool_follow (site, CLUSTER_ARGV ("rm", "-rf", "--one-file-system", incoming), NULL, NULL, NULL, NULL);
-  return FALSE;
+  discard (site, NULL);
+  return is_done;
 }

@@ -16,7 +16,10 @@ gboolean volume_import_run (const VolumeSite *site,
                             gpointer data,
                             GError **error);
 
-/* Copies further directories, each a VolumeDirectory, to the mounted volume in a single, last pass. */
+/* The first pass for the site's directories, which the mounted volume does not have yet. */
+gboolean
+volume_import_begin_addition (const VolumeSite *site, VolumeProgressFunc progress, gpointer data, GError **error);
+/* The last pass for further directories, each a VolumeDirectory. It needs no first one. */
 gboolean volume_import_add (const VolumeSite *site, GPtrArray *directories, GError **error);
 
 G_END_DECLS

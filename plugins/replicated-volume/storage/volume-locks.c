@@ -67,7 +67,8 @@ set_flag (int fd, gboolean is_locked)
 
   if (is_flagged (fd) == is_locked)
     return TRUE;
-  return ioctl (fd, FS_IOC_GETFLAGS, &flags) == 0 && ioctl (fd, FS_IOC_SETFLAGS, &(int){ flags ^ FS_IMMUTABLE_FL }) == 0;
+  return ioctl (fd, FS_IOC_GETFLAGS, &flags) == 0
+         && ioctl (fd, FS_IOC_SETFLAGS, &(int){ flags ^ FS_IMMUTABLE_FL }) == 0;
 }
 
 /* The directory itself comes last, so its flag shows that the walk has ended. A file with several links may also be

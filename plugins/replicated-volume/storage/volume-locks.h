@@ -7,7 +7,8 @@ G_BEGIN_DECLS
 
 /* Keeps a node from writing to its own copy of an imported directory, because the volume would hide those writes. */
 
-/* Locks the retired directory @path, to which the configured @directory leads. A volume that covers it is left alone. */
+/* Locks the retired directory @path, to which the configured @directory leads. A volume that covers it is left alone.
+ */
 gboolean volume_locks_add (const char *directory, const char *path, GError **error);
 /* Call it before the volume is mounted on @path. */
 void volume_locks_prepare_mount (const char *path);

@@ -87,11 +87,12 @@ write_note (const VolumeSite *site, const char *path, guint64 serial, const char
 {
   g_autofree char *file = g_build_filename (path, VOLUME_ORIGINALS_NOTE, NULL);
   g_autofree char *text = g_strdup_printf (
-    NOTE_PREFIX "%s" NOTE_SERIAL "\n"
-                "The data of this directory is on a replicated volume, which is not mounted here.\n"
-                "The volume would hide new files, so the directory is locked. To find the volume, run: cluster volume list\n"
-                "Deleting its group unlocks it. If the cluster is gone, use chattr -R -i, and delete this file.\n"
-                "Any files that were here before the import are in %s\n",
+    NOTE_PREFIX
+    "%s" NOTE_SERIAL "\n"
+    "The data of this directory is on a replicated volume, which is not mounted here.\n"
+    "The volume would hide new files, so the directory is locked. To find the volume, run: cluster volume list\n"
+    "Deleting its group unlocks it. If the cluster is gone, use chattr -R -i, and delete this file.\n"
+    "Any files that were here before the import are in %s\n",
     site->id, serial, kept);
 
   return g_file_set_contents_full (file, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, error);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <systemd/sd-login.h>
 
@@ -201,6 +202,59 @@ check_stored (const char *id, gboolean is_kept, GError **error)
                          id);
 }
 
+/* The data of a directory that has left the volume's list would return in place of the present files. */
+static gboolean
+check_new (const VolumeSite *site, const VolumeDirectory *directory, GError **error)
+{
+  g_autofree char *earlier = volume_root_build_path (site, VOLUME_ROOT_DATA, directory->key),
+                  *root = volume_root_build_path (site, NULL, NULL);
+  struct stat own, volume;
+
+  if (stat (directory->path, &own) != 0)
+    return volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("'%s' does not exist; create it first"), directory->path);
+  if (stat (root, &volume) == 0 && own.st_dev == volume.st_dev)
+    return volume_fail (error, CLUSTER_ERROR_EXISTS, _ ("'%s' is on the volume already"), directory->path);
+  return !g_file_test (earlier, G_FILE_TEST_EXISTS)
+         || volume_fail (error, CLUSTER_ERROR_EXISTS,
+                         _ ("the volume has earlier data of '%s', which would hide the present files; to use that "
+                            "data, add the directory to the volume's Directories, or else delete %s"),
+                         directory->path, earlier);
+}
+
+/* The volume is mounted on the node that has the data. It must not be 90 % full afterward. */
+static void
+check_addition (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
+{
+  VolumeSite site = { .id = get_string (input, "VolumeName") };
+  g_autofree char *path = volume_root_build_path (&site, NULL, NULL);
+  g_autoptr (MountEntry) root = mount_table_find_target (path);
+  g_autoptr (GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
+  g_autofree const char **listed = NULL;
+  g_autoptr (GPtrArray) directories = NULL;
+  g_autoptr (GError) error = NULL;
+  struct statvfs info;
+  guint64 bytes = 0;
+
+  g_variant_lookup (input, "Directories", "^a&s", &listed);
+  directories = root != NULL ? volume_directories_resolve (listed, NULL) : NULL;
+  for (guint i = 0; directories != NULL && i < directories->len && error == NULL; i++)
+    check_new (&site, directories->pdata[i], &error);
+  if (error == NULL)
+    check_data (input, 0, problems, reply);
+  g_variant_dict_lookup (reply, "data-bytes", "t", &bytes);
+  if (error == NULL && root != NULL && statvfs (path, &info) == 0
+      && bytes + info.f_blocks / 10 * info.f_bsize > info.f_bavail * info.f_bsize)
+    {
+      g_autofree char *size = g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS);
+
+      volume_fail (&error, CLUSTER_ERROR_FAILED,
+                   _ ("the volume has no room for %s more; first run: cluster volume grow %s SIZE"), size, site.id);
+    }
+  if (error == NULL && owners != NULL)
+    volume_accounts_compare (owners, &error);
+  add_problem (problems, "Directories", &error);
+}
+
 static void
 check_create (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
@@ -353,6 +407,8 @@ volume_preflight_control (const char *verb, GVariant *input, GVariant **output, 
     }
   if (g_str_equal (verb, "validate") || g_str_equal (verb, "check"))
     validate (input, g_str_equal (verb, "check"), problems);
+  else if (g_str_equal (verb, "check-create") && g_variant_lookup (input, "is-addition", "b", NULL))
+    check_addition (input, problems, reply);
   else if (g_str_equal (verb, "check-create"))
     check_create (input, problems, reply);
   else if (g_str_equal (verb, "check-pool"))

@@ -14,6 +14,8 @@
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
+#include "cs-traits.h"
+#include "cs-volumes.h"
 
 /* A whole application in one change: a group, its resources, and what these depend on. */
 
@@ -284,4 +286,55 @@ cs_method_cluster_create_application (CsEngine  *self,
   cs_engine_set (change, CS_OBJECT_GROUP, request->new_id, "Name", g_variant_new_string (name));
   cs_ownership_give_new (self, change, request->new_id);
   cs_calls_submit_new (self, request, g_steal_pointer (&change), CS_OBJECT_GROUP, name);
+}
+
+/* The resource runs only with the volume's primary. Unless it uses no files, it waits for the volume. */
+static void
+follow_volume (Making     *making,
+               CsResource *resource,
+               const char *volume)
+{
+  g_autoptr(CsExpression) expression = NULL;
+  g_autofree char *text = NULL;
+
+  cs_engine_set (making->change, CS_OBJECT_RESOURCE, resource->id, "PrimaryOnly", g_variant_new_boolean (TRUE));
+  if (cs_resource_has_trait (resource, CS_TRAIT_PROVIDES_NO_FILES) && !cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
+    return;
+  expression = cs_expression_parse (cs_properties_get_string (&resource->properties, CS_RESOURCE_DEPENDENCY_EXPRESSION), NULL);
+  if (expression == NULL)
+    expression = cs_expression_new ();
+  cs_expression_add_clause (expression, volume);
+  text = cs_expression_to_string (expression);
+  cs_engine_set (making->change, CS_OBJECT_RESOURCE, resource->id, "DependencyExpression", g_variant_new_string (text));
+}
+
+/* The one change with which Group.Replicate turns an offline group into a clone around a new volume. */
+void
+cs_method_group_take_volume (CsEngine  *self,
+                             CsRequest *request)
+{
+  g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
+  g_autoptr(GHashTable) ids = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  g_autoptr(GHashTable) names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr(GVariant) volume = g_variant_lookup_value (request->options, CS_VOLUME_PLACED, G_VARIANT_TYPE ("(sssa{sv}a{sv})"));
+  CsGroup *group = cs_model_get_group (self->model, request->object_id);
+  Making making = { self, request, change, ids, group->id, names };
+  g_autoptr(GError) error = NULL;
+  const char *name;
+
+  if (volume == NULL)
+    g_set_error_literal (&error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This call cannot be part of another one"));
+  if (volume == NULL || !add_resource (&making, volume, &error))
+    {
+      cs_request_return_error (request, error);
+      return;
+    }
+  g_variant_get_child (volume, 0, "&s", &name);
+  for (guint i = 0; i < group->resources->len; i++)
+    follow_volume (&making, group->resources->pdata[i], g_hash_table_lookup (ids, name));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "Clone", g_variant_new_boolean (TRUE));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "InstanceCount", g_variant_new_uint32 (2));
+  cs_engine_set (change, CS_OBJECT_GROUP, group->id, "PrimaryCount", g_variant_new_uint32 (1));
+  change->summary = g_strdup_printf (_("Resource “%s” created in group “%s”"), name, cs_group_get_name (group));
+  cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }

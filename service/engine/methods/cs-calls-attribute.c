@@ -15,6 +15,7 @@
 #include "cs-gate.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
+#include "cs-traits.h"
 
 /* Cluster.SetAttribute, DeleteAttribute and ListAttributes. */
 
@@ -213,6 +214,23 @@ describe (const Write *write, const char *owner)
   return g_strdup_printf (_ ("Attribute “%s” of “%s” was set to “%s”"), write->name, owner, write->value);
 }
 
+/* A module's own records mean nothing to a reader of the events. Its problems say what has changed. */
+static gboolean
+is_module_record (CsEngine *self, const Write *write)
+{
+  g_autoptr (GPtrArray) types = write->is_state ? cs_model_list (self->model, CS_OBJECT_RESOURCE_TYPE) : NULL;
+
+  for (guint i = 0; types != NULL && i < types->len; i++)
+    {
+      const CsResourceType *type = types->pdata[i];
+      const char *prefix = type->traits != NULL ? g_hash_table_lookup (type->traits, CS_TRAIT_ATTRIBUTE_PREFIX) : NULL;
+
+      if (prefix != NULL && type->resources->len > 0 && g_str_has_prefix (write->name, prefix))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Adds the event, and for a change of the configuration the summary that makes it an entry of the history. */
 static void
 add_record (CsEngine *self, CsRequest *request, const Write *write, gboolean is_configuration, CsTransaction *change)
@@ -223,7 +241,7 @@ add_record (CsEngine *self, CsRequest *request, const Write *write, gboolean is_
 
   if (request->plan)
     change->summary = describe (write, owner);
-  if (request->plan
+  if (request->plan || (!is_configuration && is_module_record (self, write))
       || (!is_configuration && (*write->value != '\0' ? write->lifetime : write->old.lifetime) == CS_ATTRIBUTE_PRIVATE))
     return;
   pace = cs_attribute_watch_count (self, write->node, write->name);

@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 /* cs-calls-application.c */
 void cs_method_cluster_apply (CsEngine *self, CsRequest *request);
 void cs_method_cluster_create_application (CsEngine *self, CsRequest *request);
+void cs_method_group_take_volume (CsEngine *self, CsRequest *request);
 
 /* cs-calls-attribute.c */
 void cs_method_change_attribute (CsEngine *self, CsRequest *request);

@@ -35,6 +35,13 @@ is_new (CsResource *resource)
   return !cs_probe_is_desired (resource) && !cs_probe_was_ever_started (resource);
 }
 
+/* Whether the copy is a server that still runs on its own files, before the import or after a failed one. */
+static gboolean
+is_original (CsResource *resource)
+{
+  return is_new (resource) && !cs_resource_is_instance (resource) && cs_group_has_volume (resource->group);
+}
+
 /* Returns: (nullable): why the cluster must not stop the copy, with the command that changes this */
 char *
 cs_probe_stray_why_protected (CsEngine *self, CsResource *resource, gboolean is_offline_asked)
@@ -50,7 +57,7 @@ cs_probe_stray_why_protected (CsEngine *self, CsResource *resource, gboolean is_
   if (cs_group_is_held (resource->group))
     return g_strdup_printf (_ ("its group is on hold. To release the group, run: cluster group release %s"),
                             CS_WORD (cs_group_get_name (resource->group)));
-  if (is_new (resource) && !cs_resource_is_instance (resource) && cs_group_has_volume (resource->group))
+  if (is_original (resource))
     return g_strdup_printf (_ ("the cluster has never started it on its volume. To do that, run: cluster online %s"),
                             CS_WORD (cs_group_get_name (resource->group)));
   if (is_new (resource) && !is_offline_asked)
@@ -164,16 +171,22 @@ stop (CsEngine *self, CsResource *resource)
 {
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
 
-  cs_probe_record (self, resource, choose_severity (self, resource), "stray-copy",
-                   _ ("Stopping a stray copy on node “%s”, which the cluster did not start: %s"),
-                   cs_probe_get_local_name (self), get_finding (entry));
+  entry->is_for_import = !cs_probe_was_ever_started (resource) && cs_resource_awaits_import (resource);
+  if (entry->is_for_import)
+    cs_probe_record (self, resource, CS_EVENT_NOTICE, "import-stop",
+                     _ ("Stopping on node “%s” for the last pass of the import"), cs_probe_get_local_name (self));
+  else
+    cs_probe_record (self, resource, choose_severity (self, resource), "stray-copy",
+                     _ ("Stopping a stray copy on node “%s”, which the cluster did not start: %s"),
+                     cs_probe_get_local_name (self), get_finding (entry));
   entry->is_presumed = entry->own.result == CS_PROBE_PRESUMED;
   entry->is_unproven =
     entry->is_presumed || (entry->own.result == CS_PROBE_PARTIAL && !cs_probe_was_ever_started (resource));
   entry->stop_revision = cs_model_get_revision (self->model);
   entry->has_twin = cs_probe_find_twin (self, resource);
   cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING,
-                       _ ("stopping a copy that the cluster did not start"));
+                       entry->is_for_import ? _ ("stopping for the last pass of the import")
+                                            : _ ("stopping a copy that the cluster did not start"));
   cs_engine_give_order (self, resource, CS_ORDER_OFFLINE);
   cs_local_state_end_timing (resource); /* the duration says nothing about an ordinary stop */
   g_hash_table_add (self->probes->stopping, g_strdup (resource->id));
@@ -203,7 +216,7 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
     {
       entry->own.is_kept = why != NULL;
       cs_probe_publish (self, resource);
-      if (why != NULL)
+      if (why != NULL && !is_original (resource))
         cs_probe_record (self, resource, choose_severity (self, resource), "stray-copy",
                          _ ("A stray copy runs on node “%s” (%s). It is left running because %s"),
                          cs_probe_get_local_name (self), get_finding (entry), why);
@@ -231,11 +244,12 @@ follow (CsEngine *self, CsResource *resource)
     }
   if (cs_activity_of_resource (resource) == CS_ACTIVITY_NONE)
     {
-      if (entry->own.result == CS_PROBE_STOPPING)
+      if (entry->own.result == CS_PROBE_STOPPING && !entry->is_for_import)
         cs_probe_record (self, resource, CS_EVENT_NOTICE, "stray-copy-stopped",
                          _ ("The stray copy on node “%s” has stopped"), cs_probe_get_local_name (self));
       g_free (entry->own.message);
-      entry->own.message = g_strdup (_ ("a stray copy was stopped"));
+      entry->own.message =
+        g_strdup (entry->is_for_import ? _ ("it was stopped for the import") : _ ("a stray copy was stopped"));
       cs_probe_set_result (self, resource,
                            is_doubtful ? CS_PROBE_MANAGED : CS_PROBE_STOPPED); /* "stopped" would vouch for the check */
       return TRUE;

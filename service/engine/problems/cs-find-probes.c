@@ -8,6 +8,7 @@
 #include "cs-maintenance.h"
 #include "cs-newcomer.h"
 #include "cs-probe-wait.h"
+#include "cs-volumes.h"
 
 /* Problems with probes: answers that are missing, and copies that the cluster did not start. */
 
@@ -75,7 +76,7 @@ check_copies (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
 
       /* Asking for a copy would create the entry. */
       if (!g_hash_table_contains (set->engine->probes->entries, part->id)
-          || cs_probe_get_copy (set->engine, part, node) == NULL)
+          || cs_probe_get_copy (set->engine, part, node) == NULL || cs_group_is_importing (resource->group))
         continue;
       cs_problem_offer (cs_find_add_stray_copy (set, resource, node, NULL), CS_REMEDY_EXPLAIN_RESOURCE);
     }

@@ -75,6 +75,7 @@ typedef struct
   gboolean is_offline_asked; /* an operator took it offline */
   gboolean is_rejected;      /* the copy on this node must stop */
   gboolean is_presumed;      /* the copy that is being stopped was %CS_PROBE_PRESUMED */
+  gboolean is_for_import;    /* it is the server whose files are being imported */
   gboolean is_unproven;      /* that, or it may be only an agent with wrong settings that fails every action */
   gboolean is_reported;      /* the event about the tolerated copy on this node has been raised */
   gboolean was_stopped;      /* some probe has answered "stopped", so its check can tell nodes apart */

@@ -97,11 +97,12 @@ static gboolean
 add_inspection (CsEngine *self, CsResource *resource, GVariantBuilder *config)
 {
   const char *unit = cs_resource_get_trait_value (resource, CS_TRAIT_UNIT);
+  CsGroup *group = cs_resource_get_definition (resource)->group;
 
   if (!cs_local_data_is_inspected (self, resource))
     return FALSE;
   cs_dictionary_add (config, "InspectedUnit", g_variant_new_string (unit != NULL ? unit : ""));
-  if (cs_local_data_may_move (self, cs_resource_get_definition (resource)->group))
+  if (cs_local_data_may_move (self, group) || (group != NULL && cs_group_has_volume (group)))
     cs_dictionary_add (config, "MayMove", g_variant_new_boolean (TRUE));
   return TRUE;
 }

@@ -94,6 +94,8 @@ add_data (ClusterReview *review, const char *resource, const char *directory, co
     _ ("the data in %s stays behind when the group moves or fails over; put it on a shared disk or, if "
        "each node may keep its own, run: cluster resource accept %s %s"),
     directory, quoted_resource, quoted_fact);
+  if (!g_str_equal (kind, CS_DATA_DOUBTFUL))
+    cluster_review_add_remedy (review, g_variant_new_parsed ("{'action': <'add-directory'>, 'path': <%s>}", directory));
   cluster_review_add_remedy (review, g_variant_new_parsed ("{'action': <'accept'>, 'path': <%s>}", fact));
 }
 

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "volume-fixture.h"
+
+START_TEST (a_standby_takes_no_writes)
+{
+  const char *refuses =
+    "! mkdir /mnt/a/in/new 2>/dev/null && ! touch /mnt/a/new /mnt/a/in/new 2>/dev/null && [ ! -e /mnt/a/new ]";
+
+  SH ("mkdir /mnt/a/in /mnt/a/maildrop");
+  take_over ();
+  /* A restored backup of the standby must not get the volume locked. */
+  SH ("touch /mnt/a/README.cluster-volume");
+  PASSES (volume_locks_keep (directories, &error));
+  SH ("echo mail >/mnt/a/maildrop/1 && touch /mnt/a/in/served");
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  SH ("%s && rm -r /mnt/a.before-cluster", refuses);
+  volume_files_tend_standby (&site);
+  ck_assert (!is_degraded (""));
+  SH ("touch /mnt/a/maildrop/2 && ! echo mail >/mnt/a/maildrop/2 2>/dev/null");
+  PASSES (volume_locks_admit_installer (getpid (), &error));
+  SH ("%s", refuses);
+  restart ();
+  SH ("grep -qx mail /mnt/a/maildrop/1 && echo more >/mnt/a/maildrop/2");
+  /* As after a hand-back */
+  PASSES (volume_locks_keep (NULL, &error));
+  PASSES (volume_files_check (&site, &error));
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  SH ("rm -r /mnt/a");
+}
+END_TEST
+
+START_TEST (only_a_running_installer_may_write)
+{
+  GPid installer = start ("echo; exec sleep 60");
+
+  SH ("ln -s /mnt/a /var/lib/app");
+  directories[0] = "/var/lib/app";
+  take_over ();
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  for (int i = 0; i < 2; i++)
+    {
+      PASSES (volume_locks_admit_installer (installer, &error));
+      volume_files_tend_standby (&site);
+      SH ("mkdir -p /mnt/a/in && echo flag >>/mnt/a/in/flag && chown -R 1 /mnt/a");
+      if (i == 0)
+        PASSES (volume_locks_admit_installer (0, &error));
+      else
+        {
+          kill (installer, SIGKILL);
+          assert_killed (installer);
+          volume_files_tend_standby (&site);
+        }
+      SH ("! (echo late >>/mnt/a/in/flag || touch /mnt/a/in/late) 2>/dev/null");
+    }
+  SH ("rm /var/lib/app");
+}
+END_TEST
+
+START_TEST (a_directory_is_copied_while_the_volume_serves)
+{
+  VolumeSite added = site;
+
+  added.directories = CLUSTER_ARGV ("/mnt/b");
+  take_over ();
+  SH ("cd /mnt; mkdir b; echo first >b/file; echo gone >b/gone; fallocate -l 20M a/large; fallocate -l 12M b/large");
+  FAILS (volume_import_begin_addition (&added, NULL, NULL, &error), "choose a larger size");
+  SH ("rm /mnt/b/large");
+  PASSES (volume_import_begin_addition (&added, NULL, NULL, &error));
+  FAILS (volume_files_check_imported (&added, &error), "not on the volume");
+  SH ("grep -qx first " ROOT "/incoming/*/file && echo second >/mnt/b/file && rm /mnt/b/gone");
+  directories[1] = "/mnt/b";
+  restart ();
+  PASSES (volume_files_check_imported (&added, &error));
+  SH ("grep -qx second /mnt/b/file && [ ! -e /mnt/b/gone -a ! -e " ROOT "/incoming ] && grep -qx old /mnt/a/file");
+}
+END_TEST
+
+static void
+add_tests (TCase *tests)
+{
+  tcase_add_test (tests, a_standby_takes_no_writes);
+  tcase_add_test (tests, only_a_running_installer_may_write);
+  tcase_add_test (tests, a_directory_is_copied_while_the_volume_serves);
+}
