@@ -67,7 +67,8 @@ try_grow ()
 
   server=$(server_id) before=$(size_of_file "$secondary") size=$(size_of_volume)
   is_refused 'must leave.*too little' on n3 cluster volume grow wiki 3G
-  on n3 cluster volume grow wiki $(((before >> 20) + 60))M
+  # The file is 5 MiB larger than its volume.
+  on n3 cluster volume grow wiki $(((before >> 20) + 59))M
   [ "$(size_of_volume)" -ge $((size + 50)) ] || wrong "the file system has not grown"
   [ $((($(size_of_file "$secondary") - before) >> 20)) = 64 ] || wrong "the file has not grown by what the volume needs"
   [ "$(server_id)" = "$server" ] || wrong "the server was restarted"
