@@ -86,6 +86,18 @@ ask_node (CliContext *context, const CliObject *node, const char *verb, GVariant
   return NULL;
 }
 
+/* Says what a node's pool file will take from its file system. */
+static void
+print_reservation (CliContext *context, const CliObject *node, GVariant *output)
+{
+  const char *reservation = cli_adopt_get_text (output, "reservation");
+  g_autofree char *line = g_strdup_printf (_ ("%s (on %s)"), reservation, cli_object_get_name (node));
+  g_autofree char *clean = cli_terminal_clean (&context->out, line);
+
+  if (*reservation != '\0' && !cli_context_is_json (context))
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
+}
+
 /* Sends the calls that change nothing, and removes them from @calls. */
 static gboolean
 run_checks (CliContext *context, GPtrArray *calls, GError **error)
@@ -104,6 +116,8 @@ run_checks (CliContext *context, GPtrArray *calls, GError **error)
                            error);
       if (output == NULL && call->phase == CLUSTER_VOLUME_CHECK)
         return FALSE;
+      if (call->phase == CLUSTER_VOLUME_CHECK)
+        print_reservation (context, call->object, output);
       g_ptr_array_remove_index (calls, 0);
     }
   return TRUE;
