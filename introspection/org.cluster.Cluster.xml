@@ -73,7 +73,7 @@
          the action `clear-failures` also has `all-nodes` (b), which says that it is not limited to `node`,
          `resolve-checkpoint` has the arguments `path` and `version`, and `control` has the verb as `control`;
          since 0.6, `properties` may have `settings` (as: words NAME=VALUE, in which a value in capitals is a placeholder),
-         and a volume has the actions `grow-volume`, `replace-copy` and `use-copy`)
+         `add-directory` passes its `path` to Group.Replicate, and a volume has the actions `grow-volume`, `replace-copy` and `use-copy`)
          and `acknowledged` (b). An acknowledged problem also has `acknowledged-reason` (s), `acknowledged-by` (s) and
          `acknowledged-until` (t). The list has at most 500 causes and 500 consequences. It follows a change within
          0.1 s, plus 0.2 s for every 1,000 groups and resources. -->

@@ -39,7 +39,7 @@ CALLED = {
     "admin-gui/sequences/admin-output-window.c": ["Node.ReadUpdateLog"],
     "admin-gui/connection/admin-access.c": ["Resource.Compare"],
     "admin-gui/overview/admin-what-if.c": ["Quorum.WhatIfDown"],
-    "admin-gui/adoption/admin-adoption.c": ["Cluster.Adopt"],
+    "admin-gui/adoption/admin-adoption.c": ["Cluster.Adopt", "Group.Replicate"],
     "admin-gui/adoption/admin-candidate-page.c": ["Cluster.ListCandidates"],
     "admin-gui/applications/admin-application-wizard.c": ["Cluster.CreateApplication"],
     "lib/client/cluster-client-daily.c": ["Cluster.Events"],
