@@ -66,10 +66,10 @@ try_refusals ()
 try_clear ()
 {
   on n1 cluster cluster set EncryptReplication=no
+  create_volume
   on n1 cluster group create cache --template=redis-replicated --set=address=10.77.1.102 --set=accept-loss=yes \
     --set=anonymous=yes 'PlacementRules=forbid #uname = n3' 'PrimaryRules=require #uname = n1'
-  on n1 cluster online cache --no-wait
-  create_volume
+  on n1 cluster online cache
   await_both 10.77.1
   expect_rows readable
 }
