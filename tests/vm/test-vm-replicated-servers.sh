@@ -122,13 +122,15 @@ check_refusals ()
   on n2 mkswap --quiet /dev/vdb
   is_refused swap on n1 cluster volume pool n2 /dev/vdb
   is_refused 'too little' move_mail 500G
-  # Another volume has the first port.
+  # Another volume has the first port, which the firewall sees only without the tunnel.
+  on n1 cluster cluster set EncryptReplication=no
   on n1 cluster attribute set volume-port.7700 other
   on n2 nft 'add table ip site; add chain ip site input { type filter hook input priority 0; }; add rule ip site input tcp dport 7701 drop'
   on n1 systemd-run --unit=milter socat -u UNIX-LISTEN:/var/spool/postfix/milter /dev/null
   is_refused 'port 7701.*milter.service also uses /var/spool/postfix' move_mail
   on n1 systemctl stop milter
   on n2 nft delete table ip site
+  on n1 cluster cluster set EncryptReplication=yes
   [ -z "$(on n1 pvs)$(on n2 pvs)$(on n1 cluster group list --no-legend)" ] || wrong "a refused command has changed something"
 }
 
