@@ -99,6 +99,15 @@ says 0 '' move wiki n2
 serves 10.77.1.101 n1
 is_guarded n1 wiki || wrong "the unit still starts at boot"
 
+step "Corosync hangs on the primary, and its server is frozen before the successor starts"
+process=$(process_of_service n2 wiki)
+on n2 systemctl kill --kill-who=main --signal=STOP corosync
+within 90 serves 10.77.1.1 n1
+! on n2 grep '^State:.[^T]' "/proc/$process/status" || wrong "the replaced server still runs"
+on n2 systemctl kill --kill-who=main --signal=CONT corosync || true
+within 120 are_up n1 n2 n3
+within 120 group_is n1 wiki online
+
 step "the volume of a deleted group is used again, unless it would hide a running server's files"
 says 0 '' offline wiki
 says 0 'starts only where /srv/wiki is mounted.*is kept|is kept.*starts only where /srv/wiki is mounted' group delete wiki --destroy --yes
