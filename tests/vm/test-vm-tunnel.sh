@@ -149,7 +149,7 @@ try_eviction ()
   on n1 cluster group set cache PlacementRules=
   within 240 has_peers n1 2
   on n1 cluster node drain n3
-  on n1 cluster node evict n3 --yes
+  on n1 cluster node evict n3 --confirm=lab --yes
   within 120 has_peers n1 1
 }
 
