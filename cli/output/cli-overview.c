@@ -407,11 +407,11 @@ print_problems (const CliOverview *self)
 
   if (self->is_new && remove_premature (self, problems))
     cli_terminal_print (&self->context->out, CLI_COLOUR_NONE,
-                        nodes->len == 2 ? _("Virtual IP addresses and load balancers can now fail over. Replicated PostgreSQL needs a third node or a witness, and other groups need fencing.\n")
-                                        : _("Virtual IP addresses, load balancers and replicated PostgreSQL can now fail over. Other groups need fencing.\n"));
+                        nodes->len == 2 ? _("Virtual IP addresses and load balancers can now fail over. Replicated PostgreSQL and services on replicated volumes need a third node or a witness, and other groups need fencing.\n")
+                                        : _("Virtual IP addresses, load balancers, replicated PostgreSQL and services on replicated volumes can now fail over. Other groups need fencing.\n"));
   if (self->is_new && nodes->len == 1)
     cli_terminal_print (&self->context->out, CLI_COLOUR_NONE,
-                        _("Failover needs more nodes. Without fencing, virtual IP addresses and load balancers need two, and replicated PostgreSQL needs three.\n"
+                        _("Failover needs more nodes. Without fencing, virtual IP addresses and load balancers need two. Replicated PostgreSQL and services on replicated volumes need three.\n"
                           "Other groups need fencing. Add a device with “cluster fence create DEVICE --agent=AGENT”, "
                           "then assign it with “cluster node fence-levels NODE DEVICE”. Two nodes with watchdogs can use a witness instead: "
                           "“cluster quorum witness server Host=HOST”.\n"));

@@ -205,7 +205,7 @@ add_no_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean is_all, gbool
     effect = _ ("If a node fails, groups that allow unfenced takeover fail over and risk split brain.");
   else if (is_all && bare->len > 2 && is_empty (set->engine->model))
     effect = _ (
-      "Virtual IP addresses, load balancers and replicated PostgreSQL fail over without it. If a node fails, other groups are blocked until you confirm that the node is powered off.");
+      "Virtual IP addresses, load balancers, replicated PostgreSQL and services on replicated volumes fail over without it. If a node fails, other groups are blocked until you confirm that the node is powered off.");
   else
     effect = advised = g_strjoin (" ", effect, advise_on_fencing (set, bare, &needs_only_witness), NULL);
   if (needs_only_witness)
