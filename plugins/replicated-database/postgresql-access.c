@@ -81,7 +81,7 @@ postgresql_access_is_client (const char *client)
   g_autoptr (GInetAddressMask) mask =
     strchr (client, '/') != NULL ? g_inet_address_mask_new_from_string (client, NULL) : NULL;
 
-  return mask != NULL || g_strv_contains (REPLICA_ARGV ("auto", "samenet", "samehost", "all", "none"), client);
+  return mask != NULL || g_strv_contains (CLUSTER_ARGV ("auto", "samenet", "samehost", "all", "none"), client);
 }
 
 gboolean

@@ -71,7 +71,7 @@ load_version (ReplicaServer *server)
 static gboolean
 store_version (ReplicaServer *server, char **version, GError **error)
 {
-  const char *const *directories = REPLICA_ARGV (server->state_directory, server->directory);
+  const char *const *directories = CLUSTER_ARGV (server->state_directory, server->directory);
   g_autofree char *text = g_strjoinv ("\n", version);
 
   for (guint i = 0; directories[i] != NULL; i++)

@@ -41,7 +41,7 @@ archive (PostgresqlServer *self, const char *pattern, const char *first, const c
   g_autoptr (PGresult) setting =
     names->len > 0 ? postgresql_server_query (self, NULL, "SHOW archive_command", error) : NULL;
   g_autoptr (GString) script = g_string_new (NULL);
-  ClusterProcessOptions options = { .argv = REPLICA_ARGV ("sh"),
+  ClusterProcessOptions options = { .argv = CLUSTER_ARGV ("sh"),
                                     .user = self->base.user,
                                     .directory = self->base.directory,
                                     .environment = (const char *const *) self->environment };

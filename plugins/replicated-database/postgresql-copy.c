@@ -48,7 +48,7 @@
   "for d in . pg_wal; do "                                                                                             \
   "find $d/.copying -mindepth 1 -maxdepth 1 -exec mv -t $d/ {} +; rmdir $d/.copying; sync $d/; done"
 
-#define RUN(server, error, ...) replica_server_call (server, (server)->user, REPLICA_ARGV (__VA_ARGS__), error)
+#define RUN(server, error, ...) replica_server_call (server, (server)->user, CLUSTER_ARGV (__VA_ARGS__), error)
 
 static gboolean
 has_contents (const char *place)

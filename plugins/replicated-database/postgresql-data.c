@@ -154,12 +154,12 @@ disable_service (PostgresqlServer *self, GError **error)
   /* `systemctl reload postgresql` works only while this empty unit is active. No instance starts with it. */
   replica_server_call (
     server, NULL,
-    REPLICA_ARGV ("systemctl", "start", "--no-block", "--job-mode=ignore-requirements", "postgresql.service"), NULL);
+    CLUSTER_ARGV ("systemctl", "start", "--no-block", "--job-mode=ignore-requirements", "postgresql.service"), NULL);
   return g_strcmp0 (start, manual) == 0
          || (replica_server_call (server, NULL,
-                                  REPLICA_ARGV ("systemctl", "disable", "--no-reload", "--", server->unit), error)
+                                  CLUSTER_ARGV ("systemctl", "disable", "--no-reload", "--", server->unit), error)
              && replica_file_write (directory, "start.conf", manual, server->uid, server->gid, error)
-             && replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "daemon-reload"), error));
+             && replica_server_call (server, NULL, CLUSTER_ARGV ("systemctl", "daemon-reload"), error));
 }
 
 /* Single-user mode needs no connection, and recovers from a crash first. */
@@ -170,7 +170,7 @@ is_empty (PostgresqlServer *self, const char *database)
   g_autofree char *option = g_strconcat ("--config-file=", self->own_config, NULL);
   g_autofree char *output =
     replica_server_run (&self->base, self->base.user,
-                        REPLICA_ARGV (program, "--single", option, "--statement_timeout=0", database), EMPTY_SQL, NULL);
+                        CLUSTER_ARGV (program, "--single", option, "--statement_timeout=0", database), EMPTY_SQL, NULL);
 
   return output != NULL && strstr (output, "is_empty = \"t\"") != NULL;
 }
@@ -233,7 +233,7 @@ postgresql_data_abandon_rewind (ReplicaServer *server, GError **error)
   return (is_restored
           || replica_file_write (server->directory, POSTGRESQL_INCOMPLETE_FILE, "", server->uid, server->gid, error))
          && replica_file_remove (server->state_directory, POSTGRESQL_INCOMPLETE_FILE, server->uid, error)
-         && replica_server_call (server, server->user, REPLICA_ARGV ("rm", "-f", "--", old_flag), error);
+         && replica_server_call (server, server->user, CLUSTER_ARGV ("rm", "-f", "--", old_flag), error);
 }
 
 /* The server writes its command line into postmaster.opts at every start, except in single-user mode. */

@@ -111,7 +111,7 @@ copy_segments (ReplicaServer *server,
   g_autofree char *start = g_strdup_printf ("--start=%X/%X", (guint32) (from >> 32), (guint32) from);
   g_autofree char *end = g_strdup_printf ("--end=%X/%X", (guint32) (to >> 32), (guint32) to);
   g_autofree char *output = replica_server_run (server, server->user,
-                                                REPLICA_ARGV ("sh", "-c", KEEP_SCRIPT, log, directory, program,
+                                                CLUSTER_ARGV ("sh", "-c", KEEP_SCRIPT, log, directory, program,
                                                               "--path=.", "--rmgr=Transaction", timeline, start, end),
                                                 names, error);
 

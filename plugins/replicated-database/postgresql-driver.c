@@ -123,7 +123,7 @@ postgresql_start (ReplicaServer *server, GError **error)
 static void
 postgresql_forward_log (ReplicaServer *server)
 {
-  const ClusterRun run = { .argv = REPLICA_ARGV ("sh", "-c", LOG_TAIL_SCRIPT, server->directory),
+  const ClusterRun run = { .argv = CLUSTER_ARGV ("sh", "-c", LOG_TAIL_SCRIPT, server->directory),
                            .resource = server->resource,
                            .user = server->user,
                            .output = CLUSTER_RUN_OUTPUT_JOURNAL,
@@ -376,7 +376,7 @@ await_disconnection (PostgresqlServer *self, GError **error)
       if (result == NULL || !postgresql_link_is_true (result, 0, 0))
         return result != NULL;
       if (polls == POLLS_BEFORE_SIGNAL && !PQgetisnull (result, 0, 1))
-        replica_server_call (server, server->user, REPLICA_ARGV ("sh", "-c", "kill \"$0\"", PQgetvalue (result, 0, 1)),
+        replica_server_call (server, server->user, CLUSTER_ARGV ("sh", "-c", "kill \"$0\"", PQgetvalue (result, 0, 1)),
                              NULL);
       if (!replica_server_pause (server, POLL_MS, error))
         return FALSE;

@@ -36,7 +36,7 @@ append_replication (PostgresqlServer *self,
                     GString *text)
 {
   const char *const *cleared =
-    REPLICA_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_slot_name", "primary_conninfo");
+    CLUSTER_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_slot_name", "primary_conninfo");
   g_autofree char *name = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
   g_autofree char *old = g_build_filename (self->base.run_directory, "pgpass", NULL),
                   *new = g_build_filename (etc, PASSWORD_FILE, NULL);

@@ -17,7 +17,7 @@ static void
 describe_access (const PostgresqlFiles *files, GVariant *input, SiteNotes *notes)
 {
   g_autofree const char **given = NULL;
-  const char *const *clients = g_variant_lookup (input, "Clients", "^a&s", &given) ? given : REPLICA_ARGV ("auto");
+  const char *const *clients = g_variant_lookup (input, "Clients", "^a&s", &given) ? given : CLUSTER_ARGV ("auto");
   g_autoptr (GString) networks = g_string_new (NULL);
 
   for (guint i = 0; clients[i] != NULL; i++)
@@ -45,7 +45,7 @@ static void
 describe_settings (const PostgresqlFiles *files, GVariant *input, SiteNotes *notes)
 {
   const char *const *managed =
-    REPLICA_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_conninfo", "primary_slot_name");
+    CLUSTER_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_conninfo", "primary_slot_name");
   g_autoptr (GString) changes = g_string_new (NULL), list = g_string_new (NULL);
   g_autoptr (GVariant) settings = g_variant_lookup_value (input, "Settings", G_VARIANT_TYPE ("a{ss}"));
   const char *mode = "", *configured = postgresql_files_get (files, "max_wal_senders", "10");

@@ -109,7 +109,7 @@ fetch (PostgresqlServer *self, const char *command, const char *name, guint64 si
   g_autofree char *log = g_build_filename (server->directory, "pg_wal", NULL);
   g_autofree char *expanded = postgresql_segment_expand_command (command, name, TEMPORARY_PATH);
   g_autofree char *bytes = g_strdup_printf ("%" G_GUINT64_FORMAT, size);
-  const ClusterRun run = { .argv = REPLICA_ARGV ("sh", "-c", FETCH_SCRIPT, expanded, name, bytes),
+  const ClusterRun run = { .argv = CLUSTER_ARGV ("sh", "-c", FETCH_SCRIPT, expanded, name, bytes),
                            .resource = server->resource,
                            .starts_daemon = TRUE, /* such as the prefetcher of pgBackRest */
                            .directory = server->directory,

@@ -273,7 +273,7 @@ postgresql_server_read_setting (PostgresqlServer *self, const char *config, cons
   /* Two leftover recovery targets would be an error. */
   char *value =
     replica_server_run (&self->base, self->base.user,
-                        REPLICA_ARGV (program, "-C", name, option, "--recovery_target=", "--recovery_target_lsn=",
+                        CLUSTER_ARGV (program, "-C", name, option, "--recovery_target=", "--recovery_target_lsn=",
                                       "--recovery_target_name=", "--recovery_target_time=", "--recovery_target_xid="),
                         NULL, error);
 
@@ -405,7 +405,7 @@ postgresql_server_read_control (PostgresqlServer *self, GError **error)
 {
   g_autofree char *program = postgresql_server_get_program (self, "pg_controldata");
 
-  return replica_server_run (&self->base, self->base.user, REPLICA_ARGV (program, "-D", self->base.directory), NULL,
+  return replica_server_run (&self->base, self->base.user, CLUSTER_ARGV (program, "-D", self->base.directory), NULL,
                              error);
 }
 

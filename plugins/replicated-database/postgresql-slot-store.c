@@ -139,5 +139,5 @@ postgresql_slot_store_delete (PostgresqlServer *server, GError **error)
   g_clear_pointer (&server->holder, PQfinish);
   return !replica_file_exists (server->base.directory, POSTGRESQL_STORE)
          || (postgresql_server_execute (server, NULL, DROP_SQL, error)
-             && replica_server_call (&server->base, server->base.user, REPLICA_ARGV ("rm", "-rf", "--", path), error));
+             && replica_server_call (&server->base, server->base.user, CLUSTER_ARGV ("rm", "-rf", "--", path), error));
 }

@@ -50,7 +50,7 @@ postgresql_tls_prepare (PostgresqlServer *self, const PostgresqlFiles *files, GE
   if (is_needed && !replica_file_exists (server->state_directory, OWN_FILE))
     {
       text = replica_server_run (server, server->user,
-                                 REPLICA_ARGV ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
+                                 CLUSTER_ARGV ("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
                                                "ec_paramgen_curve:P-256", "-nodes", "-days", "36500", "-subj",
                                                "/CN=Cluster Server", "-keyout", "-"),
                                  NULL, error);

@@ -44,7 +44,7 @@ drop_empty_target (ReplicaServer *server, guint version, const char *instance, G
         "The instance “%s” of PostgreSQL %u already has data, so the database cannot be upgraded into it. If you do not need that data, run: pg_dropcluster %u %s"),
       instance, version, version, instance);
   return is_known && !has_data
-         && replica_server_call (server, NULL, REPLICA_ARGV ("pg_dropcluster", number, instance), error);
+         && replica_server_call (server, NULL, CLUSTER_ARGV ("pg_dropcluster", number, instance), error);
 }
 
 char *

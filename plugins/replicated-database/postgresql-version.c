@@ -106,11 +106,11 @@ provide_instance (ReplicaServer *server, const char *instance, guint port, GErro
     return FALSE;
   if (!postgresql_version_has_instance (server->version, instance)
       && !replica_server_call (server, NULL,
-                               REPLICA_ARGV ("pg_createcluster", "--start-conf=manual", version, instance), error))
+                               CLUSTER_ARGV ("pg_createcluster", "--start-conf=manual", version, instance), error))
     return FALSE;
   return (find_last_use (server->version, instance) != 0 && !was_upgraded (server->version, instance))
          || replica_server_call (server, server->user,
-                                 REPLICA_ARGV ("pg_conftool", version, instance, "set", "port", number), error);
+                                 CLUSTER_ARGV ("pg_conftool", version, instance, "set", "port", number), error);
 }
 
 char *

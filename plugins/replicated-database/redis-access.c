@@ -32,7 +32,7 @@ redis_access_check (RedisServer *self, GError **error)
   link = redis_link_open ("127.0.0.1", server->port, REPLICA_PEER_TIMEOUT_MS / 1000, server->ending, error);
   if (link == NULL)
     return FALSE;
-  reply = redis_link_call (link, has_password ? REPLICA_ARGV ("AUTH", self->client_password) : REPLICA_ARGV ("PING"),
+  reply = redis_link_call (link, has_password ? CLUSTER_ARGV ("AUTH", self->client_password) : CLUSTER_ARGV ("PING"),
                            server->ending, &problem);
   if (!has_password && (reply != NULL || strstr (problem->message, "NOPERM") != NULL))
     return refuse (error, _ ("Redis has no password for clients. Set the property Password, or AllowAnonymous=yes"));

@@ -102,10 +102,10 @@ dispose (ReplicaServer *server, const char *path, const char *suffix, GError **e
   if (!g_file_test (path, G_FILE_TEST_EXISTS))
     return TRUE;
   if (suffix == NULL)
-    return replica_server_call (server, server->user, REPLICA_ARGV ("rm", "-rf", "--one-file-system", "--", path),
+    return replica_server_call (server, server->user, CLUSTER_ARGV ("rm", "-rf", "--one-file-system", "--", path),
                                 error);
   cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, _ ("The previous data was moved to %s"), old);
-  return replica_server_call (server, server->user, REPLICA_ARGV ("mv", "-T", "--", path, old), error);
+  return replica_server_call (server, server->user, CLUSTER_ARGV ("mv", "-T", "--", path, old), error);
 }
 
 void
@@ -164,7 +164,7 @@ redis_data_inspect (ReplicaServer *server, gboolean *has_data, GError **error)
   if (!redis_server_start (self, loads_log (server), error) || !redis_server_await (self, "loading", "0", error)
       || !redis_access_check (self, error))
     return FALSE;
-  info = redis_server_call (self, NULL, REPLICA_ARGV ("INFO", "keyspace"), error);
+  info = redis_server_call (self, NULL, CLUSTER_ARGV ("INFO", "keyspace"), error);
   *has_data = info == NULL || strstr (info, "keys=") != NULL;
   return info != NULL && redis_server_stop (server, error);
 }
@@ -211,19 +211,19 @@ gboolean
 redis_data_enable_log (ReplicaServer *server, GError **error)
 {
   RedisServer *self = (RedisServer *) server;
-  g_autofree char *before = redis_server_call (self, NULL, REPLICA_ARGV ("INFO", "persistence"), error);
+  g_autofree char *before = redis_server_call (self, NULL, CLUSTER_ARGV ("INFO", "persistence"), error);
   g_autofree char *after = NULL;
   gboolean is_lost = before != NULL && has_lost_log (server, before);
 
-  if (before == NULL || (is_lost && !redis_server_send (self, REPLICA_ARGV ("BGREWRITEAOF"), error))
-      || !redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "appendonly", "yes", "appendfsync", "always"), error))
+  if (before == NULL || (is_lost && !redis_server_send (self, CLUSTER_ARGV ("BGREWRITEAOF"), error))
+      || !redis_server_send (self, CLUSTER_ARGV ("CONFIG", "SET", "appendonly", "yes", "appendfsync", "always"), error))
     return FALSE;
   /* The log of a replica that has just copied the data may still be in the making. */
   if (strstr (before, "aof_enabled:1") != NULL && !is_lost && !is_rewriting_first (server))
     return TRUE;
   if (redis_server_await (self, "aof_rewrite_scheduled", "0", error)
       && redis_server_await (self, "aof_rewrite_in_progress", "0", error))
-    after = redis_server_call (self, NULL, REPLICA_ARGV ("INFO", "persistence"), error);
+    after = redis_server_call (self, NULL, CLUSTER_ARGV ("INFO", "persistence"), error);
   if (after == NULL || strstr (after, "aof_last_bgrewrite_status:ok") != NULL)
     return after != NULL;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("Redis cannot write its append-only file in %s"),

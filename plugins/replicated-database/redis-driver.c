@@ -91,8 +91,8 @@ redis_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
     return FALSE;
   if (password == NULL || g_str_equal (password, self->password))
     return TRUE;
-  if (!redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "masterauth", password), error)
-      || !redis_server_send (self, REPLICA_ARGV ("ACL", "SETUSER", REPLICA_USER, "resetpass", rule), error))
+  if (!redis_server_send (self, CLUSTER_ARGV ("CONFIG", "SET", "masterauth", password), error)
+      || !redis_server_send (self, CLUSTER_ARGV ("ACL", "SETUSER", REPLICA_USER, "resetpass", rule), error))
     return FALSE;
   g_free (self->password);
   self->password = g_steal_pointer (&password);
@@ -145,8 +145,8 @@ note_blockage (RedisServer *self, const GError *problem)
   else
     server->outage = NULL;
   if (is_script && !server->is_working && g_get_monotonic_time () - self->blocked_at >= limit / 2
-      && (redis_server_send (self, REPLICA_ARGV ("SCRIPT", "KILL"), NULL)
-          || redis_server_send (self, REPLICA_ARGV ("FUNCTION", "KILL"), NULL)))
+      && (redis_server_send (self, CLUSTER_ARGV ("SCRIPT", "KILL"), NULL)
+          || redis_server_send (self, CLUSTER_ARGV ("FUNCTION", "KILL"), NULL)))
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s",
                           _ ("Ended a read-only script that blocked all clients"));
 }
@@ -165,7 +165,7 @@ static gboolean
 redis_read (ReplicaServer *server, const char *node, ReplicaReading *reading, GError **error)
 {
   g_autoptr (GError) problem = NULL;
-  g_autofree char *info = redis_server_call ((RedisServer *) server, node, REPLICA_ARGV ("INFO"), &problem);
+  g_autofree char *info = redis_server_call ((RedisServer *) server, node, CLUSTER_ARGV ("INFO"), &problem);
   g_autofree char *history = info != NULL ? redis_link_get_field (info, "master_replid") : NULL;
   g_autofree char *offset = info != NULL ? redis_link_get_field (info, "master_repl_offset") : NULL;
 
@@ -197,7 +197,7 @@ redis_read (ReplicaServer *server, const char *node, ReplicaReading *reading, GE
   reading->replayed = reading->position;
   /* A primary that refuses writes because of its disk refuses PING too. */
   return node != NULL || !reading->is_primary
-         || redis_server_send ((RedisServer *) server, REPLICA_ARGV ("PING"), error);
+         || redis_server_send ((RedisServer *) server, CLUSTER_ARGV ("PING"), error);
 }
 
 /* Redis reserves no connection, so those that an election needs are kept open. */
@@ -208,7 +208,7 @@ redis_shadow (ReplicaServer *server, const char *primary, GError **error)
 
   for (guint i = 0; replicas[i] != NULL; i++)
     if (!g_str_equal (replicas[i], cluster_resource_get_node_name (server->resource)))
-      g_free (redis_server_call ((RedisServer *) server, replicas[i], REPLICA_ARGV ("INFO", "cluster"), NULL));
+      g_free (redis_server_call ((RedisServer *) server, replicas[i], CLUSTER_ARGV ("INFO", "cluster"), NULL));
   return TRUE;
 }
 
@@ -219,14 +219,14 @@ redis_follow (ReplicaServer *server, const char *node, GError **error)
   g_autofree char *address =
     node != NULL ? redis_tunnel_dup_address (&self->tunnel, server, node, error) : g_strdup (REDIS_NOBODY);
   g_autofree char *port = node != NULL ? g_strdup_printf ("%u", server->port) : g_strdup (REDIS_NOBODY_PORT);
-  g_autofree char *info = address != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error) : NULL;
+  g_autofree char *info = address != NULL ? redis_server_call (self, NULL, CLUSTER_ARGV ("INFO"), error) : NULL;
 
   if (info == NULL)
     return FALSE;
   if (field_is (info, "loading", "1")
       || (field_is (info, "master_host", address) && field_is (info, "master_port", port)))
     return TRUE;
-  return redis_server_send (self, REPLICA_ARGV ("REPLICAOF", address, port), error);
+  return redis_server_send (self, CLUSTER_ARGV ("REPLICAOF", address, port), error);
 }
 
 static gboolean
@@ -239,7 +239,7 @@ redis_enforce (ReplicaServer *server, const ReplicaRule *rule, GError **error)
   g_free (self->copies);
   self->copies = g_strdup_printf ("%u", rule->copies);
   return redis_server_send (
-    self, REPLICA_ARGV ("CONFIG", "SET", "min-replicas-to-write", self->copies, "min-replicas-max-lag", lag), error);
+    self, CLUSTER_ARGV ("CONFIG", "SET", "min-replicas-to-write", self->copies, "min-replicas-max-lag", lag), error);
 }
 
 static gboolean
@@ -252,7 +252,7 @@ redis_promote (ReplicaServer *server, const ReplicaRule *rule, gboolean is_plann
     return FALSE;
   *start = own.position;
   return redis_enforce (server, &guarded, error)
-         && redis_server_send ((RedisServer *) server, REPLICA_ARGV ("REPLICAOF", "NO", "ONE"), error);
+         && redis_server_send ((RedisServer *) server, CLUSTER_ARGV ("REPLICAOF", "NO", "ONE"), error);
 }
 
 /* Each replica has a line such as slave0:ip=192.0.2.2,port=6379,state=online,offset=1234,lag=0. */
@@ -283,9 +283,9 @@ redis_list_replicas (ReplicaServer *server, GHashTable *positions, gboolean *is_
 {
   RedisServer *self = (RedisServer *) server;
   g_autofree char *copies =
-    redis_server_call (self, NULL, REPLICA_ARGV ("CONFIG", "GET", "min-replicas-to-write"), error);
+    redis_server_call (self, NULL, CLUSTER_ARGV ("CONFIG", "GET", "min-replicas-to-write"), error);
   g_autofree char *info =
-    copies != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO", "replication"), error) : NULL;
+    copies != NULL ? redis_server_call (self, NULL, CLUSTER_ARGV ("INFO", "replication"), error) : NULL;
 
   if (info == NULL)
     return FALSE;
@@ -311,7 +311,7 @@ await_successor (ReplicaServer *server, const ReplicaReading *own, GError **erro
   g_auto (GStrv) promoting = cluster_resource_dup_nodes (server->resource, CLUSTER_NODES_PROMOTING);
   g_auto (GStrv) active = cluster_resource_dup_nodes (server->resource, CLUSTER_NODES_ACTIVE);
   gint64 deadline = replica_server_get_deadline (server, g_get_monotonic_time ());
-  g_autofree char *info = redis_server_call ((RedisServer *) server, NULL, REPLICA_ARGV ("INFO", "replication"), error);
+  g_autofree char *info = redis_server_call ((RedisServer *) server, NULL, CLUSTER_ARGV ("INFO", "replication"), error);
   g_autoptr (GHashTable) connected = replica_positions_new ();
   char **nodes = promoting[0] != NULL ? promoting : active;
 
@@ -333,12 +333,12 @@ redis_demote (ReplicaServer *server, guint64 *end, GError **error)
   ReplicaReading own;
 
   /* The pause must outlast the demotion, which lifts it. */
-  if (!redis_server_send (self, REPLICA_ARGV ("CLIENT", "PAUSE", "86400000", "WRITE"), error)
+  if (!redis_server_send (self, CLUSTER_ARGV ("CLIENT", "PAUSE", "86400000", "WRITE"), error)
       || !redis_data_enable_log (server, error) || !redis_read (server, NULL, &own, error)
       || !await_successor (server, &own, error)
-      || !redis_server_send (self, REPLICA_ARGV ("REPLICAOF", REDIS_NOBODY, REDIS_NOBODY_PORT), error)
-      || !redis_server_send (self, REPLICA_ARGV ("CLIENT", "KILL", "TYPE", "normal"), error)
-      || !redis_server_send (self, REPLICA_ARGV ("CLIENT", "UNPAUSE"), error))
+      || !redis_server_send (self, CLUSTER_ARGV ("REPLICAOF", REDIS_NOBODY, REDIS_NOBODY_PORT), error)
+      || !redis_server_send (self, CLUSTER_ARGV ("CLIENT", "KILL", "TYPE", "normal"), error)
+      || !redis_server_send (self, CLUSTER_ARGV ("CLIENT", "UNPAUSE"), error))
     return FALSE;
   *end = own.position;
   return TRUE;

@@ -92,7 +92,7 @@ collect_users (Job *job, GError **error)
 {
   g_autofree char *users =
     redis_link_list (g_hash_table_lookup (job->server->links, ""),
-                     REPLICA_ARGV (redis_config_get_command (job->server->site, "ACL"), "LIST"), NULL, error);
+                     CLUSTER_ARGV (redis_config_get_command (job->server->site, "ACL"), "LIST"), NULL, error);
   g_auto (GStrv) lines = g_strsplit (users != NULL ? users : "", "\n", -1);
   gboolean has_default =
     *redis_config_get (job->site, "aclfile") != '\0'
@@ -202,7 +202,7 @@ release (Job *job, const SiteHandBack *order, const char *info, GError **error)
     return FALSE;
   collect_settings (job, info);
   g_string_append_printf (job->settings, "min-replicas-to-write %s\n", copies);
-  if (!redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "min-replicas-to-write", copies), error))
+  if (!redis_server_send (self, CLUSTER_ARGV ("CONFIG", "SET", "min-replicas-to-write", copies), error))
     return FALSE;
   if (!has_service (job))
     return write_own_file (job, error);
@@ -216,7 +216,7 @@ redis_hand_back (ReplicaServer *server, const SiteHandBack *order, GError **erro
   g_auto (Job)
     job = { self, redis_config_read (self->layout, error), redis_config_list_files (self->layout),
             g_string_new ("\n# The settings that this server had in Cluster Server\n"), g_string_new (NULL) };
-  g_autofree char *info = job.site != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error) : NULL;
+  g_autofree char *info = job.site != NULL ? redis_server_call (self, NULL, CLUSTER_ARGV ("INFO"), error) : NULL;
 
   if (info == NULL || !collect_users (&job, error))
     return FALSE;

@@ -76,7 +76,7 @@ redis_layout_new (GVariant *properties)
 RedisLayout *
 redis_layout_new_for_resource (ClusterResource *resource)
 {
-  const char *const *names = REPLICA_ARGV ("ConfigFile", "DataDirectory", "Service", "Port");
+  const char *const *names = CLUSTER_ARGV ("ConfigFile", "DataDirectory", "Service", "Port");
   GVariantDict stored = G_VARIANT_DICT_INIT (NULL);
   g_autoptr (GVariant) properties = NULL;
 

@@ -24,8 +24,8 @@ redis_occupant_exists (ReplicaServer *server)
                           server->ending, NULL);
   if (link == NULL)
     return TRUE;
-  g_free (redis_link_call (link, REPLICA_ARGV ("AUTH", redis_config_get (site, "requirepass")), server->ending, NULL));
-  info = redis_link_call (link, REPLICA_ARGV (redis_config_get_command (site, "INFO")), server->ending, NULL);
+  g_free (redis_link_call (link, CLUSTER_ARGV ("AUTH", redis_config_get (site, "requirepass")), server->ending, NULL));
+  info = redis_link_call (link, CLUSTER_ARGV (redis_config_get_command (site, "INFO")), server->ending, NULL);
   if (info == NULL)
     return TRUE;
   clients = redis_link_get_field (info, "connected_clients");

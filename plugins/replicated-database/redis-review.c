@@ -35,7 +35,7 @@ test_lines (ReplicaServer *server, const char *text, GError **error)
     if (!g_regex_match (skipped, lines[i], 0, NULL))
       g_string_append_printf (input, "%s\n", lines[i]);
   g_string_append (input, LAST_LINE "\n");
-  g_free (replica_server_run (server, server->user, REPLICA_ARGV (layout->program, "-"), input->str, &problem));
+  g_free (replica_server_run (server, server->user, CLUSTER_ARGV (layout->program, "-"), input->str, &problem));
   for (guint i = 0; problem != NULL && lines[i] != NULL; i++)
     {
       g_autofree char *quoted = g_strdup_printf (">>> '%s' ", lines[i]);
@@ -56,7 +56,7 @@ static GHashTable *
 index_lines (const char *text)
 {
   GHashTable *index = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_strfreev);
-  const char *const *lists = REPLICA_ARGV ("save", "client-output-buffer-limit", "rename-command", "loadmodule");
+  const char *const *lists = CLUSTER_ARGV ("save", "client-output-buffer-limit", "rename-command", "loadmodule");
   g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
 
   for (guint i = 0; lines[i] != NULL; i++)
@@ -110,7 +110,7 @@ apply (RedisServer *self, const char *name, const char *const *values, GHashTabl
       || g_str_has_prefix (alias, "min-replicas-")
       || (g_str_equal (name, "requirepass") && g_hash_table_contains (wanted, "user default")))
     return TRUE;
-  return value != NULL && redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", name, value), NULL);
+  return value != NULL && redis_server_send (self, CLUSTER_ARGV ("CONFIG", "SET", name, value), NULL);
 }
 
 /* Adds to @left the names of the changes that were not applied. @loaded gets a line for each, so that the next reload
@@ -164,7 +164,7 @@ static void
 add_users_fact (RedisLink *link, GHashTable *site, const char *key, ClusterReview *review)
 {
   g_autofree char *users =
-    redis_link_list (link, REPLICA_ARGV (redis_config_get_command (site, "ACL"), "LIST"), NULL, NULL);
+    redis_link_list (link, CLUSTER_ARGV (redis_config_get_command (site, "ACL"), "LIST"), NULL, NULL);
   g_auto (GStrv) lines = g_strsplit (users != NULL ? users : "", "\n", -1);
   g_autoptr (GString) rules = g_string_new (NULL);
   g_autofree char *digest = NULL;
@@ -184,7 +184,7 @@ add_setting_fact (RedisLink *link, GHashTable *site, const char *setting, Cluste
 {
   g_autofree char *name = g_strconcat ("CONFIG GET ", setting, NULL);
   g_autofree char *value =
-    redis_link_call (link, REPLICA_ARGV (redis_config_get_command (site, "CONFIG"), "GET", setting), NULL, NULL);
+    redis_link_call (link, CLUSTER_ARGV (redis_config_get_command (site, "CONFIG"), "GET", setting), NULL, NULL);
 
   if (value != NULL)
     cluster_review_add_fact (review, name, value);
@@ -194,14 +194,14 @@ add_setting_fact (RedisLink *link, GHashTable *site, const char *setting, Cluste
 static void
 add_server_facts (ClusterResource *resource, GHashTable *site, ClusterReview *review)
 {
-  const char *const *settings = REPLICA_ARGV ("maxmemory", "maxmemory-policy", "notify-keyspace-events");
+  const char *const *settings = CLUSTER_ARGV ("maxmemory", "maxmemory-policy", "notify-keyspace-events");
   g_autofree char *key = cluster_resource_dup_string (resource, "ReplicationPassword");
   g_autofree char *loaded =
     g_build_filename (REPLICA_RUN_DIRECTORY, cluster_resource_get_id (resource), REDIS_LOADED_FILE, NULL);
   g_autoptr (RedisLink) link = redis_link_open ("127.0.0.1", (guint16) cluster_resource_get_integer (resource, "Port"),
                                                 REPLICA_PEER_TIMEOUT_MS / 1000, NULL, NULL);
   g_autofree char *login =
-    link != NULL && key != NULL ? redis_link_call (link, REPLICA_ARGV ("AUTH", REPLICA_USER, key), NULL, NULL) : NULL;
+    link != NULL && key != NULL ? redis_link_call (link, CLUSTER_ARGV ("AUTH", REPLICA_USER, key), NULL, NULL) : NULL;
 
   cluster_review_watch_path (review, loaded);
   if (login == NULL)
@@ -271,7 +271,7 @@ redis_review_reload (ClusterResource *resource, GError **error)
     return FALSE;
   text = redis_config_get (self->site, REDIS_CONFIG_LINES);
   old = replica_file_read (server->run_directory, REDIS_LOADED_FILE, server->uid, error);
-  if (old == NULL || !test_lines (server, text, error) || !redis_server_send (self, REPLICA_ARGV ("PING"), error))
+  if (old == NULL || !test_lines (server, text, error) || !redis_server_send (self, CLUSTER_ARGV ("PING"), error))
     return FALSE;
   loaded = g_string_new (text);
   apply_changes (self, old, loaded, left);

@@ -27,7 +27,7 @@ connect_to (RedisServer *self, const char *node, GCancellable *cancellable, GErr
   g_autoptr (RedisLink) link =
     address != NULL ? redis_link_open (address, self->base.port, timeout_s, cancellable, error) : NULL;
   g_autofree char *reply =
-    link != NULL ? redis_link_call (link, REPLICA_ARGV ("AUTH", REPLICA_USER, self->password), cancellable, error)
+    link != NULL ? redis_link_call (link, CLUSTER_ARGV ("AUTH", REPLICA_USER, self->password), cancellable, error)
                  : NULL;
 
   return reply != NULL ? g_steal_pointer (&link) : NULL;
@@ -95,7 +95,7 @@ redis_server_await (RedisServer *self, const char *name, const char *value, GErr
 {
   do
     {
-      g_autofree char *info = redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), NULL);
+      g_autofree char *info = redis_server_call (self, NULL, CLUSTER_ARGV ("INFO"), NULL);
       g_autofree char *field = info != NULL ? redis_link_get_field (info, name) : NULL;
 
       if (g_strcmp0 (field, value) == 0)
@@ -133,7 +133,7 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
   make_socket_directory (self);
   /* Without a file, CONFIG REWRITE fails instead of saving changes that the next start would drop. */
   return site_confinement_spawn (
-    server, (ClusterProcessOptions){ .argv = REPLICA_ARGV (self->layout->program, "-"), .input = text }, error);
+    server, (ClusterProcessOptions){ .argv = CLUSTER_ARGV (self->layout->program, "-"), .input = text }, error);
 }
 
 gboolean
@@ -174,9 +174,9 @@ redis_server_save_stray (ReplicaServer *server, GError **error)
     redis_link_open ("127.0.0.1", redis_config_is_own (site, server) ? port : server->port, SAVE_TIMEOUT_S, NULL, NULL);
   if (link != NULL)
     {
-      g_free (redis_link_call (link, REPLICA_ARGV ("AUTH", redis_config_get (site, "requirepass")), NULL, NULL));
-      g_free (redis_link_call (link, REPLICA_ARGV ("AUTH", ((RedisServer *) server)->client_password), NULL, NULL));
-      reply = redis_link_call (link, REPLICA_ARGV (redis_config_get_command (site, "SAVE")), NULL, NULL);
+      g_free (redis_link_call (link, CLUSTER_ARGV ("AUTH", redis_config_get (site, "requirepass")), NULL, NULL));
+      g_free (redis_link_call (link, CLUSTER_ARGV ("AUTH", ((RedisServer *) server)->client_password), NULL, NULL));
+      reply = redis_link_call (link, CLUSTER_ARGV (redis_config_get_command (site, "SAVE")), NULL, NULL);
     }
   if (reply != NULL || *redis_config_get (site, "save") != '\0')
     return TRUE;

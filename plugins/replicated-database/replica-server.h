@@ -227,4 +227,3 @@ gboolean replica_server_spawn (ReplicaServer *server, ClusterProcessOptions opti
 gboolean replica_server_end (ReplicaServer *server, int signal_number, GError **error);
 gboolean replica_server_check_running (ReplicaServer *server, GError **error);
 
-#define REPLICA_ARGV CLUSTER_ARGV

@@ -64,7 +64,7 @@ guint64
 replica_storage_measure (ReplicaServer *server, const char *path)
 {
   g_autofree char *output =
-    replica_server_run (server, server->user, REPLICA_ARGV ("sh", "-c", "du -s -B1 -- \"$0\"; true", path), NULL, NULL);
+    replica_server_run (server, server->user, CLUSTER_ARGV ("sh", "-c", "du -s -B1 -- \"$0\"; true", path), NULL, NULL);
 
   return output != NULL ? g_ascii_strtoull (output, NULL, 10) : 0;
 }
@@ -163,7 +163,7 @@ void
 replica_storage_delete (ReplicaServer *server, const char *path)
 {
   if (g_file_test (path, G_FILE_TEST_IS_DIR)
-      && replica_server_call (server, server->user, REPLICA_ARGV ("find", path, "-xdev", "-mindepth", "1", "-delete"),
+      && replica_server_call (server, server->user, CLUSTER_ARGV ("find", path, "-xdev", "-mindepth", "1", "-delete"),
                               NULL))
     rmdir (path);
 }

@@ -81,7 +81,7 @@ await_exit (ReplicaServer *server, gint64 deadline, GCancellable *cancellable)
 static void
 stop_unit (ReplicaServer *server, guint timeout_ms, GCancellable *cancellable)
 {
-  const ClusterRun run = { .argv = REPLICA_ARGV ("systemctl", "stop", "--", server->unit),
+  const ClusterRun run = { .argv = CLUSTER_ARGV ("systemctl", "stop", "--", server->unit),
                            .resource = server->resource,
                            .output = CLUSTER_RUN_OUTPUT_JOURNAL,
                            .cancellable = cancellable };

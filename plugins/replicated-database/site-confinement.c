@@ -52,7 +52,7 @@ has_limits (const char *slice)
 static SiteSandbox *
 read_service (const char *unit, const char *user, GError **error)
 {
-  const char *const *argv = REPLICA_ARGV ("systemctl", "show", "--property=FragmentPath,DropInPaths,Slice", "--", unit);
+  const char *const *argv = CLUSTER_ARGV ("systemctl", "show", "--property=FragmentPath,DropInPaths,Slice", "--", unit);
   g_autofree char *output =
     cluster_run_for_output (&(ClusterRun){ .argv = argv, .accepts_any_status = TRUE }, SHOW_LIMIT_MS, error);
   g_autofree char *fragment = NULL, *drop_ins = NULL, *slice = NULL;
@@ -208,7 +208,7 @@ write_file (const char *path, const char *text, int mode, GError **error)
 static void
 kill_unit (ReplicaServer *server, const char *name)
 {
-  const ClusterRun run = { .argv = REPLICA_ARGV ("systemctl", "kill", "--signal=KILL", "--", name),
+  const ClusterRun run = { .argv = CLUSTER_ARGV ("systemctl", "kill", "--signal=KILL", "--", name),
                            .resource = server->resource };
 
   cluster_run (&run, REPLICA_LOCAL_TIMEOUT_MS, NULL, NULL);
@@ -228,7 +228,7 @@ start_unit (ReplicaServer *server, const ClusterProcessOptions *options, GError 
   cluster_resource_add_log_unit (server->resource, name);
   if (environment != NULL && write_file (path, unit, 0644, error) && write_file (variables, environment, 0600, error)
       && write_file (input, options->input != NULL ? options->input : "", 0600, error))
-    pid = replica_server_run (server, NULL, REPLICA_ARGV ("sh", "-c", START_SCRIPT, name), NULL, error);
+    pid = replica_server_run (server, NULL, CLUSTER_ARGV ("sh", "-c", START_SCRIPT, name), NULL, error);
   unlink (input);
   unlink (variables);
   if (pid == NULL)
@@ -281,7 +281,7 @@ amend_unit (ReplicaServer *server, const char *owner)
   append_nodes (server, text);
   g_string_append (text, owner != NULL ? owner : mark);
   if (!g_str_equal (text->str, old) && write_file (path, text->str, 0644, NULL))
-    replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "daemon-reload"), NULL);
+    replica_server_call (server, NULL, CLUSTER_ARGV ("systemctl", "daemon-reload"), NULL);
 }
 
 gboolean

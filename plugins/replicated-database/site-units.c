@@ -82,20 +82,20 @@ site_units_check_rivals (ReplicaServer *server, const char *pattern, const char 
 gboolean
 site_units_is_enabled (ReplicaServer *server, const char *unit)
 {
-  return replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "is-enabled", "--quiet", "--", unit), NULL);
+  return replica_server_call (server, NULL, CLUSTER_ARGV ("systemctl", "is-enabled", "--quiet", "--", unit), NULL);
 }
 
 gboolean
 site_units_disable (ReplicaServer *server, GError **error)
 {
   return server->unit == NULL || !site_units_is_enabled (server, server->unit)
-         || replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "disable", "--", server->unit), error);
+         || replica_server_call (server, NULL, CLUSTER_ARGV ("systemctl", "disable", "--", server->unit), error);
 }
 
 gboolean
 site_units_enable (ReplicaServer *server, GError **error)
 {
-  return replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "enable", "--", server->unit), error);
+  return replica_server_call (server, NULL, CLUSTER_ARGV ("systemctl", "enable", "--", server->unit), error);
 }
 
 static char *
@@ -166,7 +166,7 @@ format_stand_in (ReplicaServer *server)
 gboolean
 site_units_attach_server (ReplicaServer *server, GError **error)
 {
-  const char *const *reload = REPLICA_ARGV ("systemctl", "daemon-reload");
+  const char *const *reload = CLUSTER_ARGV ("systemctl", "daemon-reload");
   g_autofree char *unit = complete_name (server->unit), *text = format_stand_in (server);
   g_autofree char *directory = dup_drop_in_directory (server), *guard = g_build_filename (directory, GUARD_FILE, NULL);
   g_autofree char *path = g_build_filename (directory, "zz-cluster-hand-back.conf", NULL);
@@ -177,7 +177,7 @@ site_units_attach_server (ReplicaServer *server, GError **error)
     g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, error)
     && replica_server_call (server, NULL, reload, error)
     && replica_server_call (server, NULL,
-                            REPLICA_ARGV ("systemctl", "start", "--job-mode=ignore-dependencies", "--", unit), error);
+                            CLUSTER_ARGV ("systemctl", "start", "--job-mode=ignore-dependencies", "--", unit), error);
   unlink (path);
   unlink (guard);
   rmdir (directory);

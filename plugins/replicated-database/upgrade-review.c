@@ -83,7 +83,7 @@ check_program (const ReplicaDriver *driver, ClusterResource *resource, const cha
   ReplicaServer *server = replica_server_new (driver, resource);
   g_autoptr (GError) error = NULL;
 
-  if (!replica_server_call (server, server->user, REPLICA_ARGV (program, "--version"), &error))
+  if (!replica_server_call (server, server->user, CLUSTER_ARGV (program, "--version"), &error))
     cluster_review_add_obstacle (review, "%s", error->message);
   replica_server_free (server);
 }
