@@ -143,6 +143,7 @@ answer_attach (CsMonitorHost         *self,
   while (g_hash_table_iter_next (&iter, NULL, &hosted))
     {
       g_variant_builder_add_value (&held, cs_hosted_to_held (hosted));
+      cs_hosted_forget_probes (hosted);
       cs_hosted_repeat (hosted);
     }
   if (cs_call_board_get_fd (self->board) >= 0)

@@ -103,8 +103,6 @@ cs_hosted_read_config (CsHosted *self)
   gboolean is_maintained = FALSE;
 
   self->config.is_server = g_variant_dict_contains (&config, "ServedPaths");
-  if (self->config.is_server)
-    cs_hosted_wake_at (self, g_get_monotonic_time ());
   g_variant_dict_lookup (&config, "Maintenance", "b", &is_maintained);
   cluster_resource_set_clone (resource, clone);
   cs_checkpoints_configure (self->instance.checkpoints, self->config.values);

@@ -25,7 +25,7 @@ read_rest (CsHosted *self)
 
   if (deadlines != NULL)
     {
-      g_variant_lookup (deadlines, cs_hosted_get_id (self), "(tx)", NULL, &until_us);
+      g_variant_lookup (deadlines, self->instance.resource->id, "(tx)", NULL, &until_us);
       self->freeze.until_us = MAX (until_us, 1);
     }
   clock_gettime (CLOCK_BOOTTIME, &now);

@@ -65,9 +65,6 @@ cs_hosted_is_to_stop (const CsHosted *self)
   return self->orders.next != NULL && self->orders.next->kind == CS_ORDER_OFFLINE;
 }
 
-/* cs-hosted-probe.c */
-void cs_hosted_forget_probes (CsHosted *self);
-
 /* cs-hosted-hand-back.c */
 void cs_hosted_admit_hand_back (CsHosted *self, CsCall *control);
 

@@ -69,6 +69,8 @@ cs_hosted_apply_config (CsHosted *self)
   gboolean was_maintained = self->config.is_maintained;
 
   cs_hosted_read_config (self);
+  if (self->config.is_server)
+    cs_hosted_wake_at (self, g_get_monotonic_time ());
   if ((self->state == CS_RESOURCE_ONLINE && !self->termination.is_active) || self->checks != NULL)
     cs_hosted_checks_configure (self);
   if (self->state != CS_RESOURCE_ONLINE || self->termination.is_active)
@@ -265,7 +267,6 @@ cs_hosted_repeat (CsHosted *self)
 {
   g_autoptr(GVariant) health = cluster_resource_dup_health (self->instance.resource);
 
-  cs_hosted_forget_probes (self);
   cs_hosted_checks_repeat (self);
   cs_hosted_wake_at (self, g_get_monotonic_time ());
   if (health != NULL)

@@ -61,6 +61,7 @@ CsHosted   *cs_hosted_new     (const CsHostedContext       *context,
                                GVariant                    *config);
 void        cs_hosted_probe   (CsHosted                    *self,
                                const CsOrder               *order);
+void        cs_hosted_forget_probes (CsHosted *self);
 void        cs_hosted_give    (CsHosted                    *self,
                                CsOrder                     *order);
 void        cs_hosted_refresh (CsHosted                    *self,
