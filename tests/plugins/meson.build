@@ -22,6 +22,9 @@ foreach tree : ['cgroup', 'cgroup-v1', 'session']
   test('process-races-in-' + tree, races_test, suite: 'plugins', env: tree_env, timeout: 120)
 endforeach
 
+test('process-containers', executable('test-process-containers', 'test-process-containers.c', include_directories: root_inc,
+  dependencies: module_host_dep), suite: 'plugins', env: test_env)
+
 test('process-many', executable('test-process-many', 'test-process-many.c', include_directories: root_inc, dependencies: module_host_dep),
   suite: 'plugins', env: test_env, timeout: 120)
 

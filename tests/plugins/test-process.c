@@ -5,13 +5,10 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <pwd.h>
-#include <sched.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mount.h>
 #include <sys/prctl.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -366,56 +363,6 @@ START_TEST (a_frozen_tree_handles_no_signal)
 }
 END_TEST
 
-/* Starts a process with a mount namespace of its own. With @root, it also gets that root, and @served below it. */
-static pid_t
-start_container (const char *root, const char *served)
-{
-  g_autofree char *target = root != NULL ? g_build_filename (root, "data", NULL) : NULL;
-  int ready[2];
-  pid_t pid;
-
-  ck_assert_int_eq (pipe (ready), 0);
-  pid = fork ();
-  if (pid == 0)
-    {
-      if (unshare (CLONE_NEWNS) != 0
-          || (root != NULL
-              && (mount ("tmpfs", root, "tmpfs", 0, NULL) != 0 || mkdir (target, 0755) != 0
-                  || (served != NULL && mount (served, target, NULL, MS_BIND, NULL) != 0) || chroot (root) != 0)))
-        _exit (1);
-      close (ready[1]);
-      pause ();
-    }
-  close (ready[1]);
-  ck_assert_int_eq (read (ready[0], &(char) { 0 }, 1), 0);
-  close (ready[0]);
-  return pid;
-}
-
-START_TEST (only_containers_on_the_volume_are_frozen)
-{
-  g_autofree char *root = g_dir_make_tmp ("root-XXXXXX", NULL), *served = g_dir_make_tmp ("served-XXXXXX", NULL);
-  pid_t pids[3];
-  siginfo_t info;
-
-  ck_assert_int_eq (unshare (CLONE_NEWNS), 0);
-  ck_assert_int_eq (mount (NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL), 0);
-  ck_assert_int_eq (mount ("tmpfs", served, "tmpfs", 0, NULL), 0);
-  pids[0] = start_container (root, served);
-  pids[1] = start_container (root, NULL);
-  pids[2] = start_container (NULL, NULL);
-  cluster_process_signal_containers ((const char *[]) { served, NULL }, SIGUSR1);
-  for (guint i = 0; i < G_N_ELEMENTS (pids); i++)
-    {
-      if (i > 0)
-        kill (pids[i], SIGKILL);
-      ck_assert_int_eq (waitid (P_PID, (id_t) pids[i], &info, WEXITED), 0);
-      ck_assert_int_eq (info.si_status, i == 0 ? SIGUSR1 : SIGKILL);
-    }
-  ck_assert (umount (served) == 0 && rmdir (served) == 0 && rmdir (root) == 0);
-}
-END_TEST
-
 START_TEST (a_stranger_is_not_adopted)
 {
   g_autoptr(GError) error = NULL;
@@ -530,8 +477,6 @@ main (void)
   tcase_add_test (tests, a_daemon_is_found);
   tcase_add_test (tests, a_daemon_is_adopted);
   tcase_add_test (tests, a_frozen_tree_handles_no_signal);
-  if (geteuid () == 0)
-    tcase_add_test (tests, only_containers_on_the_volume_are_frozen);
   tcase_add_test (tests, a_stranger_is_not_adopted);
   tcase_add_test (tests, a_dead_monitors_tree_is_swept);
   tcase_add_test (tests, another_resource_is_left_alone);
