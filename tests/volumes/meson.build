@@ -10,7 +10,7 @@ simulate_volumes = executable('simulate-volumes', 'fake-drbd.c', 'fake-majority.
   include_directories: [root_inc, include_directories('../../lib/resource', '../../lib/tunnel', '../../plugins/replicated-volume',
     '../../plugins/replicated-volume/storage', '../simulate')],
   link_args: '-Wl,--wrap=g_get_monotonic_time',
-  dependencies: [gio_dep, cluster_error_dep],
+  dependencies: [gio_dep, cluster_error_dep, cluster_text_dep],
 )
 
 volume_fixture = files('volume-record-1.txt')
