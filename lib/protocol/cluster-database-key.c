@@ -7,12 +7,12 @@
 
 /* Properties in which the service records its own state. */
 static const char *const internal_properties[] = {
-  "Asked",           "BootId",    "ChosenOwner", "ColdHeld",  "Drain",      "DrainedFrom",
-  "Ended",           "Failback",  "Failovers",   "Given",     "Id",         "Incarnation",
-  "LastNodeId",      "LastOwner", "LastTest",    "LostAt",    "Membership", "MoveReason",
-  "MovingTo",        "Owner",     "Phase",       "Revised",   "Sbd",        "SelfFencing",
-  "StoppedBy",       "Probed",    "Resumed",     "Waived",    "AwaitsRoom", "DetectedCapacity",
-  "ReportedDemands", "ColdDrain", "ColdMove",    "Migration", "LastFenced", "LeasePromise",
+  "Asked",           "BootId",        "ChosenOwner", "ColdHeld",  "Drain",      "DrainedFrom",
+  "Ended",           "Failback",      "Failovers",   "Given",     "Id",         "Incarnation",
+  "LastNodeId",      "LastOwner",     "LastTest",    "LostAt",    "Membership", "MoveReason",
+  "MovingTo",        "Owner",         "Phase",       "Revised",   "Sbd",        "SelfFencing",
+  "StoppedBy",       "Probed",        "Resumed",     "Waived",    "AwaitsRoom", "DetectedCapacity",
+  "ReportedDemands", "ColdDrain",     "ColdMove",    "Migration", "LastFenced", "LeasePromise",
   "ChosenCheck",     "FreezePromise", NULL
 };
 

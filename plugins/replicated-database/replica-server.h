@@ -226,4 +226,3 @@ gboolean replica_server_spawn (ReplicaServer *server, ClusterProcessOptions opti
 /* Signals the server, if it runs, and waits until it has exited. */
 gboolean replica_server_end (ReplicaServer *server, int signal_number, GError **error);
 gboolean replica_server_check_running (ReplicaServer *server, GError **error);
-

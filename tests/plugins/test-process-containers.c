@@ -33,7 +33,7 @@ start_container (const char *root, const char *served)
       pause ();
     }
   close (ready[1]);
-  ck_assert_int_eq (read (ready[0], &(char) { 0 }, 1), 0);
+  ck_assert_int_eq (read (ready[0], &(char){ 0 }, 1), 0);
   close (ready[0]);
   return pid;
 }
@@ -50,7 +50,7 @@ START_TEST (only_containers_on_the_volume_are_frozen)
   pids[0] = start_container (root, served);
   pids[1] = start_container (root, NULL);
   pids[2] = start_container (NULL, NULL);
-  cluster_process_signal_containers ((const char *[]) { served, NULL }, SIGUSR1);
+  cluster_process_signal_containers ((const char *[]){ served, NULL }, SIGUSR1);
   for (guint i = 0; i < G_N_ELEMENTS (pids); i++)
     {
       if (i > 0)

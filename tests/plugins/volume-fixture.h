@@ -119,7 +119,7 @@ start (const char *script)
 
   ck_assert (g_spawn_async_with_pipes (NULL, (char **) CLUSTER_ARGV ("/bin/sh", "-c", script), NULL,
                                        G_SPAWN_DO_NOT_REAP_CHILD, NULL, NULL, &pid, NULL, &output, NULL, NULL));
-  ck_assert_int_eq (read (output, &(char){ 0 }, 1), 1);
+  ck_assert_int_eq (read (output, &(char) { 0 }, 1), 1);
   close (output);
   return pid;
 }

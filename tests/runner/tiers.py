@@ -80,7 +80,7 @@ def draw_sanitized(names: list[str], seed: int) -> list[str]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seed", type=int, default=0, help="shuffles the rotating labs, and draws the tests with sanitizers")
+    parser.add_argument("--seed", type=int, default=0, help="draws the rotating labs and the tests with sanitizers")
     parser.add_argument("build", choices=["build", "build-asan", "build-fuzz"])
     parser.add_argument("tier", choices=["1", "2", "rotating", "long", "all"])
     parser.add_argument("kind", choices=["lab", "compute", "other", "alone", "all"])
