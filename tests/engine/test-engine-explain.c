@@ -126,6 +126,23 @@ START_TEST (what_waits)
 }
 END_TEST
 
+START_TEST (a_pending_resource_says_what_it_waits_for)
+{
+  CsReport *report;
+
+  team_single_make (team, "g", "a", NULL);
+  team_monitor (team, 1, "a")->online_ms = 60000;
+  ck_assert_fine (team_do (team, 1, "group:g", "Online", NULL, NULL));
+  team_run (team, 1000);
+  report = cs_report_new (CS_REPORT_CHECKPOINT, team_monitor (team, 1, "a")->id, team_monitor (team, 1, "a")->run);
+  report->checkpoint = 1;
+  report->message = g_strdup ("the disk is busy; run: fuser /dev/sdb");
+  team_report (team->nodes, report);
+  team_run (team, 1000);
+  assert_lines ("resource:a", "summary", "“a” is starting on node “n1”.|Last status message of “a”: the disk is busy; run: fuser /dev/sdb");
+}
+END_TEST
+
 START_TEST (what_failed)
 {
   team_single_make (team, "g", "r", NULL);
@@ -266,7 +283,8 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    what_is_as_it_should_be, what_waits, what_failed, what_somebody_holds_back, what_was_cancelled, a_group_says_why, validation_finds_what_would_hurt,
+    what_is_as_it_should_be, what_waits, a_pending_resource_says_what_it_waits_for,
+    what_failed, what_somebody_holds_back, what_was_cancelled, a_group_says_why, validation_finds_what_would_hurt,
     a_whole_configuration_is_checked, the_summary_leads_with_the_cause, a_shared_cause_is_given_once, the_cluster_summary_has_three_sentences,
   };
 
