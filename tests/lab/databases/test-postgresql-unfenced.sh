@@ -144,9 +144,15 @@ within 120 is_protected "$primary"
 
 step "clusterd hangs for a moment, and the client keeps its connection"
 pid=$(postmaster_of "$primary")
-signal_unit STOP clusterd
-await_frozen "$primary" "$pid"
-signal_unit CONT clusterd
+# A successor would start a second after the freeze. The node resumes clusterd itself, well before its lease ends.
+on "$primary" cluster group hold db
+# shellcheck disable=SC2016
+on "$primary" timeout 60 sh -ec 'service=$(systemctl show --value -p MainPID clusterd); kill -STOP "$service"
+  until grep -q "^State:.T" "/proc/$1/status"; do sleep 0.1; done; kill -CONT "$service"' - "$pid"
+await_answers
+within 60 are_up n1 n2 n3
+on "$primary" cluster group release db
+within 120 is_protected "$primary"
 await_answers
 kill "$client"
 wait "$client" || true
