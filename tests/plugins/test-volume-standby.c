@@ -33,9 +33,12 @@ END_TEST
 
 START_TEST (only_a_running_installer_may_write)
 {
-  GPid installer = start ("echo; exec sleep 60");
+  GPid installer;
 
-  SH ("ln -s /mnt/a /var/lib/app");
+  /* It runs each line that it gets in a child, and returns the exit code. */
+  SH ("ln -s /mnt/a /var/lib/app && rm -f /run/script /run/result && mkfifo /run/script /run/result");
+  installer =
+    start ("echo; exec 3<>/run/script; while read -r line <&3; do sh -c \"$line\"; echo $? >/run/result; done");
   directories[0] = "/var/lib/app";
   take_over ();
   PASSES (volume_files_unmount (&site, FALSE, &error));
@@ -43,7 +46,10 @@ START_TEST (only_a_running_installer_may_write)
     {
       PASSES (volume_locks_admit_installer (installer, &error));
       volume_files_tend_standby (&site);
-      SH ("mkdir -p /mnt/a/in && echo flag >>/mnt/a/in/flag && chown -R 1 /mnt/a");
+      SH ("echo 'mkdir -p /mnt/a/in && echo flag >/mnt/a/flag && echo flag >/mnt/a/in/flag && chown -R 1 /mnt/a'"
+          " >/run/script && grep -qx 0 /run/result");
+      SH ("for file in flag in/flag new in/new; do ! (echo other >/mnt/a/$file) 2>/dev/null || exit; done");
+      SH ("grep -qx flag /mnt/a/flag && grep -qx flag /mnt/a/in/flag && [ ! -s /mnt/a/new -a ! -s /mnt/a/in/new ]");
       if (i == 0)
         PASSES (volume_locks_admit_installer (0, &error));
       else

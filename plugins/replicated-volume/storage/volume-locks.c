@@ -15,6 +15,7 @@
 
 #include "cluster-guard.h"
 #include "volume-directories.h"
+#include "volume-installer.h"
 #include "volume-locks.h"
 #include "volume-originals.h"
 #include "volume-root.h"
@@ -145,18 +146,25 @@ fill_maildrop (int fd, dev_t device)
          && g_file_set_contents_full (filler, "\n", 1, G_FILE_SET_CONTENTS_NONE, 0600, NULL);
 }
 
+/* Only the call that admits the @installer unlocks anything. */
+static gboolean
+renew (int fd, dev_t device, const char *directory, int installer)
+{
+  if (!is_open_to_installer (directory))
+    return is_flagged (fd) || set_flags (fd, device, TRUE);
+  return installer == 0 || (volume_installer_guard (installer, fd) && set_flags (fd, device, FALSE));
+}
+
 /* The directory is opened first, so a volume that is mounted meanwhile cannot get the flags. */
 static gboolean
-apply (const char *directory, const char *path, GError **error)
+apply (const char *directory, const char *path, int installer, GError **error)
 {
   AUTO_FD fd = open (path, OPEN_ENTRY);
-  gboolean is_locked = !is_open_to_installer (directory);
   struct stat info;
 
   if (fd < 0 || is_covered (path) || !has_note (fd))
     return TRUE;
-  return (fstat (fd, &info) == 0 && (is_flagged (fd) == is_locked || set_flags (fd, info.st_dev, is_locked))
-          && fill_maildrop (fd, info.st_dev))
+  return (fstat (fd, &info) == 0 && renew (fd, info.st_dev, directory, installer) && fill_maildrop (fd, info.st_dev))
          || volume_fail_on_path (error, path);
 }
 
@@ -193,7 +201,7 @@ release (const char *file, const char *path, GError **error)
 
 /* Renews the locks that @directories need, or all of them with @keeps_all, and removes the others. */
 static gboolean
-tend (const char *const *directories, gboolean keeps_all, GError **error)
+tend (const char *const *directories, gboolean keeps_all, int installer, GError **error)
 {
   g_autoptr (GDir) keys = g_dir_open (REGISTRY, 0, NULL);
   gboolean is_done = TRUE;
@@ -207,7 +215,7 @@ tend (const char *const *directories, gboolean keeps_all, GError **error)
       if (directory == NULL || !g_file_get_contents (file, &path, NULL, NULL))
         continue;
       if (keeps_all || volume_directories_overlap (directories, directory))
-        is_done &= apply (directory, path, is_done ? error : NULL);
+        is_done &= apply (directory, path, installer, is_done ? error : NULL);
       else
         is_done &= release (file, path, is_done ? error : NULL);
     }
@@ -238,7 +246,7 @@ volume_locks_add (const char *directory, const char *path, GError **error)
 {
   AUTO_FD mutex = take_mutex (error);
 
-  return mutex >= 0 && enter (directory, path, error) && apply (directory, path, error);
+  return mutex >= 0 && enter (directory, path, error) && apply (directory, path, 0, error);
 }
 
 void
@@ -256,7 +264,7 @@ volume_locks_keep (const char *const *directories, GError **error)
 {
   AUTO_FD mutex = take_mutex (error);
 
-  return mutex >= 0 && tend (directories, FALSE, error);
+  return mutex >= 0 && tend (directories, FALSE, 0, error);
 }
 
 gboolean
@@ -265,5 +273,5 @@ volume_locks_admit_installer (int pid, GError **error)
   g_autofree char *text = g_strdup_printf ("%d", pid);
   AUTO_FD mutex = take_mutex (error);
 
-  return mutex >= 0 && g_file_set_contents (INSTALLER, text, -1, error) && tend (NULL, TRUE, error);
+  return mutex >= 0 && g_file_set_contents (INSTALLER, text, -1, error) && tend (NULL, TRUE, pid, error);
 }
