@@ -8,7 +8,7 @@
 G_BEGIN_DECLS
 
 /* Makes what the servers on a file system acknowledge survive a failover. @root is where the resource has mounted
- * it, and @guard is as for mount_binlog_bind(). All functions block. docs/volume-data.md describes the behavior. */
+ * it, and @guard is as for mount_binlog_bind(). All functions block. docs/storage.md describes the behavior. */
 
 /* clang-format off */
 #define MOUNT_DURABILITY_PROPERTY \

@@ -46,7 +46,7 @@ const ClusterEventKind cluster_event_kinds[] = {
   { "group-moved", "notice", "A group has a new owner" },
   { "group-placed", "info", "A node was chosen for a group or a primary" },
   { "hold", "notice", "`cluster group hold`" },
-  { "import-stop", "notice", "A server stops for the last pass of an [import](volume-data.md#the-import)" },
+  { "import-stop", "notice", "A server stops for the last pass of an [import](volumes.md#the-import)" },
   { "instance-added", "info", "A clone has gained an instance" },
   { "instance-removed", "info", "A clone has lost an instance" },
   { "interface-down", "warning" },
