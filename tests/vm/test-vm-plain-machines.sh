@@ -35,8 +35,11 @@ check_file ()
 
 make_wiki ()
 {
-  local plan adopt=(cluster adopt apache2 mariadb --group=wiki "--address=$address" --data=replicated)
+  local page plan adopt=(cluster adopt apache2 mariadb --group=wiki "--address=$address" --data=replicated)
 
+  for page in README.md docs/getting-started.md; do
+    grep -F "    ${adopt[*]/$address/192.0.2.10}" "$here/../../$page" || wrong "$page shows another command"
+  done
   prepared mariadb
   on n1 sh -ec 'echo the wiki >/var/www/html/index.html; systemctl --quiet enable --now apache2 mariadb'
   # This leaves n3 too little room for a copy, so the cluster chooses n2.

@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Runs the opening commands of README.md on three nodes without fencing, and then cuts the power. Only the network of the
-# addresses is replaced. The first switch is the client.
+# Runs README.md's commands for HAProxy and PostgreSQL on three nodes without fencing, and then cuts the power. Only the
+# network of the addresses is replaced. The first switch is the client. tests/vm/test-vm-plain-machines.sh runs the wiki.
 #
 #   test-readme.sh BUILD_DIRECTORY [PACKAGE...]
 #
@@ -22,10 +22,9 @@ shift
 . "$here/readme-services.sh"
 
 address=10.77.1.11
-# block NUMBER: prints that code block of the README.
-block () { awk -v RS= -v wanted="$1" '/^    / && ++count == wanted' "$here/../../README.md" | sed 's/^ *//; s/192\.0\.2\./10.77.1./g'; }
-# The second block sets up the cluster that the first one uses.
-mapfile -t commands < <(block 2; block 1)
+# block COMMAND: prints the code block of the README that begins with it.
+block () { awk -v RS= -v wanted="$1" 'index($0, "    " wanted) == 1' "$here/../../README.md" | sed 's/^ *//; s/192\.0\.2\./10.77.1./g'; }
+mapfile -t commands < <(block "cluster create"; block "cluster adopt haproxy")
 
 at_end () { [ -z "$writer" ] || kill "$writer" 2>/dev/null || true; }
 

@@ -3,6 +3,7 @@
 #
 # Follows docs/getting-started.md in the lab. The commands, their order and the nodes that run them come from the page.
 # This script names each command, runs or skips it, and checks the result that the page promises.
+# Containers have no DRBD, so nginx without data stands for the wiki. tests/vm/test-vm-plain-machines.sh adopts Apache and MariaDB.
 #
 #   test-getting-started.sh BUILD_DIRECTORY 2|3
 set -euo pipefail
@@ -20,7 +21,7 @@ open_lab getting-started "$2" "$1"
 
 mapfile -t nodes < <(seq -f 'n%g' "$machines")
 mapfile -t page < <(awk -f "$here/page-commands.awk" "$here/../../docs/getting-started.md" |
-  sed 's/192\.0\.2\./10.77.1./g; s/198\.51\.100\./10.77.2./g')
+  sed 's/192\.0\.2\./10.77.1./g; s/198\.51\.100\./10.77.2./g; s/wiki/web/g; s/apache2/nginx/')
 position=0
 client=''
 
@@ -176,13 +177,15 @@ connect_switch "${nodes[@]}"
 
 step "install the packages"
 skip "apt install ./cluster-" "the nodes have the installed tree, and tests/package tests the packages"
+skip "apt install nginx" "the nodes have the programs of this machine"
 for node in "${nodes[@]}"; do
   on "$node" systemctl --quiet enable --now nginx # as its package does
+  on "$node" sh -c 'hostname >/var/www/html/index.html'
 done
-run "hostname >"
 
 step "open the firewall"
 run "ufw allow proto udp"
+run "ufw allow in on cluster-wg"
 run "ufw allow 22"
 run "ufw allow 80"
 # The page assumes an active firewall. It blocks all other traffic from here on.
@@ -200,8 +203,11 @@ within 60 are_up "${nodes[@]}"
 
 step "adopt the web server"
 process=$(process_of_service n1 nginx)
-take "cluster adopt nginx"
-execute_and_answer "$(places)" "$command" y
+take "cluster adopt nginx mariadb"
+command=${command/ mariadb/}
+execute_and_answer "$(places)" "${command/--data=replicated*/--data=none --harmless-copies}" y
+skip "cluster volume list" "the group has no volume"
+skip "cluster problems" "it checks the volume and its standby"
 take "while sleep 1; do curl"
 start_client
 expect_served_by n1
