@@ -76,7 +76,10 @@ check_copies (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
 
       /* Asking for a copy would create the entry. */
       if (!g_hash_table_contains (set->engine->probes->entries, part->id)
-          || cs_probe_get_copy (set->engine, part, node) == NULL || cs_group_is_importing (resource->group))
+          || cs_probe_get_copy (set->engine, part, node) == NULL)
+        continue;
+      /* The import stops it for the last pass. */
+      if (cs_probe_is_desired (resource) && !cs_probe_was_ever_started (part) && cs_resource_awaits_import (part))
         continue;
       cs_problem_offer (cs_find_add_stray_copy (set, resource, node, NULL), CS_REMEDY_EXPLAIN_RESOURCE);
     }
