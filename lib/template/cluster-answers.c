@@ -35,24 +35,41 @@ cluster_answers_new (void)
   return g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
 }
 
-/* Spells a switch or a choice as the template does. A switch that is off counts as no answer. */
+/* Returns the value as the template spells it, or NULL. */
+static const char *
+find_choice (const ClusterTemplateQuestion *question,
+             const char                    *answer)
+{
+  for (guint i = 0; question->form == CLUSTER_TEMPLATE_CHOICE && i < question->choices->len; i++)
+    {
+      const ClusterTemplateChoice *choice = question->choices->pdata[i];
+
+      if (g_ascii_strcasecmp (choice->value, answer) == 0)
+        return choice->value;
+    }
+  return NULL;
+}
+
+/* Spells a switch or a choice as the template does. A switch that is off counts as no answer. A choice that offers yes
+ * and no accepts the spellings of a switch. */
 static char *
 normalize (const ClusterTemplateQuestion *question,
            const char                    *answer)
 {
   g_autofree char *trimmed = cluster_spelling_trim (answer);
-  g_autoptr(GVariant) is_on = question->form == CLUSTER_TEMPLATE_SWITCH ? cluster_plain_value_parse (question->id, "b", NULL, trimmed, NULL) : NULL;
+  const char *choice = find_choice (question, trimmed), *yes = find_choice (question, "yes"), *no = find_choice (question, "no");
+  g_autoptr(GVariant) is_on = NULL;
 
-  if (is_on != NULL)
-    return g_strdup (g_variant_get_boolean (is_on) ? "yes" : "");
-  for (guint i = 0; question->form == CLUSTER_TEMPLATE_CHOICE && i < question->choices->len; i++)
+  if (choice != NULL)
+    return g_strdup (choice);
+  if (question->form == CLUSTER_TEMPLATE_SWITCH)
     {
-      const ClusterTemplateChoice *choice = question->choices->pdata[i];
-
-      if (g_ascii_strcasecmp (choice->value, trimmed) == 0)
-        return g_strdup (choice->value);
+      yes = "yes";
+      no = "";
     }
-  return g_steal_pointer (&trimmed);
+  if (yes != NULL && no != NULL)
+    is_on = cluster_plain_value_parse (question->id, "b", NULL, trimmed, NULL);
+  return is_on != NULL ? g_strdup (g_variant_get_boolean (is_on) ? yes : no) : g_steal_pointer (&trimmed);
 }
 
 static char *

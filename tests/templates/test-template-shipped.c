@@ -236,6 +236,10 @@ static const struct
   { "address=192.0.2.1 disk=/dev/sdb way=agent", { "needs storage" }, "a-server", "mariadb" },
   { "address=192.0.2.1 storage-type=drbd drbd-resource=r0", { "needs storage" }, "a-server", "postgresql" },
   { "storage-type=replicated size=1G address=192.0.2.1 unit=postgresql@16-x", { "<['/var/lib/postgresql/16/x']>", "'SafeWithoutFencing': <'auto'>" }, "a-files", "postgresql" },
+  /* The question was a switch in release 0.5. */
+  { "storage-type=replicated size=1G address=192.0.2.1 directory=/srv without-fencing=true", { "'SafeWithoutFencing': <'yes'>" }, "'SafeWithoutFencing': <'auto'>", "samba-share" },
+  { "storage-type=replicated size=1G address=192.0.2.1 directory=/srv without-fencing=1", { "'SafeWithoutFencing': <'yes'>" }, "'SafeWithoutFencing': <'auto'>", "samba-share" },
+  { "storage-type=replicated size=1G address=192.0.2.1 directory=/srv without-fencing=Off", { "'SafeWithoutFencing': <'no'>" }, "'SafeWithoutFencing': <'auto'>", "samba-share" },
   { "storage-type=replicated size=1G address=192.0.2.1 directory=/srv without-fencing=yes", { "<['/srv', '/var/lib/samba']>", "'SafeWithoutFencing': <'yes'>" }, "a-files", "samba-share" },
   { "storage-type=replicated size=1G domain=g directory=/srv", { "'virtual-machine', 'a-volume'" }, "'SafeWithoutFencing': <'yes'>", "virtual-machine" },
   { "storage-type=drbd directory=/srv", { "(drbd-resource): A value is required" }, "a-drbd" },
