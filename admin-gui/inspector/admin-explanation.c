@@ -175,7 +175,7 @@ show (AdminExplanation *self,
   g_variant_lookup (explanation, "summary", "^a&s", &summary);
   /* The headline of the page or of the inspector already shows the state. */
   g_variant_lookup (explanation, "restates", "b", &restates);
-  flat = admin_value_flatten (summary != NULL ? g_strjoinv (" ", (char **) summary + (restates && summary[0] != NULL)) : g_strdup (text));
+  flat = admin_value_flatten (summary != NULL ? g_strjoinv ("\n", (char **) summary + (restates && summary[0] != NULL)) : g_strdup (text));
   show_sentences (self, flat);
   gtk_widget_set_visible (self->text, *flat != '\0');
   show_since (self);

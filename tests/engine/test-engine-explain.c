@@ -70,7 +70,7 @@ START_TEST (the_summary_leads_with_the_cause)
   ck_assert_fine (team_do (team, 1, "resource:my db", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
   team_monitor (team, 1, "my db")->fail_online = 100;
   bring ("group:g", "Online");
-  assert_lines ("group:g", "summary", "“my db” failed on node “n1”: cannot start.|“my db” is not running: automatic restart is off (RestartAction=none).|Recovery of “my db” on node “n1”: given up. Evidence: it has exited or failed.");
+  assert_lines ("group:g", "summary", "“my db” failed on node “n1”: cannot start|“my db” is not running: automatic restart is off (RestartAction=none).|Recovery of “my db” on node “n1”: given up. Evidence: it has exited or failed.");
   assert_lines ("group:g", "advice", "Fix the cause, then run: cluster resource online 'my db'|To read its log, run: cluster resource log 'my db'");
   answer = g_variant_get_child_value (team->result, 0);
   commands = g_variant_lookup_value (answer, "commands", G_VARIANT_TYPE ("au"));
@@ -140,6 +140,27 @@ START_TEST (a_pending_resource_says_what_it_waits_for)
   team_report (team->nodes, report);
   team_run (team, 1000);
   assert_lines ("resource:a", "summary", "“a” is starting on node “n1”.|Last status message of “a”: the disk is busy; run: fuser /dev/sdb");
+}
+END_TEST
+
+START_TEST (no_period_follows_the_command_in_a_failure)
+{
+  g_autoptr(GVariant) answer = NULL;
+  const char *text;
+  CsReport *report;
+
+  team_single_make (team, "g", "a", NULL);
+  ck_assert_fine (team_do (team, 1, "resource:a", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
+  bring ("group:g", "Online");
+  report = cs_report_new (CS_REPORT_STATE, team_monitor (team, 1, "a")->id, team_monitor (team, 1, "a")->run);
+  report->state = CS_RESOURCE_FAILED;
+  report->message = g_strdup ("the disk is busy; run: fuser /dev/sdb");
+  team_report (team->nodes, report);
+  team_run (team, 5000);
+  ck_assert_fine (team_do (team, 1, "resource:a", "Explain", NULL, NULL));
+  answer = g_variant_get_child_value (team->result, 0);
+  ck_assert (g_variant_lookup (answer, "text", "&s", &text));
+  ck_assert_msg (g_str_has_prefix (text, "“a” failed on node “n1”: the disk is busy; run: fuser /dev/sdb\n"), "%s", text);
 }
 END_TEST
 
@@ -283,7 +304,7 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    what_is_as_it_should_be, what_waits, a_pending_resource_says_what_it_waits_for,
+    what_is_as_it_should_be, what_waits, a_pending_resource_says_what_it_waits_for, no_period_follows_the_command_in_a_failure,
     what_failed, what_somebody_holds_back, what_was_cancelled, a_group_says_why, validation_finds_what_would_hurt,
     a_whole_configuration_is_checked, the_summary_leads_with_the_cause, a_shared_cause_is_given_once, the_cluster_summary_has_three_sentences,
   };

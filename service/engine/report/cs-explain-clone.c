@@ -37,18 +37,16 @@ tell_status (CsEngine *self, CsGroup *instance, gboolean is_cause, CsExplanation
   for (guint i = 0; i < instance->resources->len; i++)
     {
       CsResource *resource = instance->resources->pdata[i];
-      g_autofree char *detail = NULL, *sentence = NULL;
+      g_autofree char *detail = NULL;
 
       if (resource->state != CS_RESOURCE_ONLINE || resource->detail == NULL || *resource->detail == '\0')
         continue;
       detail = cs_explain_dup_detail (resource);
-      sentence = g_strdup_printf (_ ("“%s” on node “%s”: %s."), cs_resource_get_name (resource),
-                                  get_node_name (self, instance->node), detail);
-      /* A cause may end in a command, which must be ready to paste. */
-      if (is_cause && g_str_has_suffix (sentence, "."))
-        sentence[strlen (sentence) - 1] = '\0';
       explanation->room += is_cause ? 1 : 0;
-      (is_cause ? cs_explain_lead : cs_explain_say) (explanation, "%s", sentence);
+      /* The message may end in a command, which must be ready to paste. */
+      (is_cause ? cs_explain_lead : cs_explain_say) (explanation, _ ("“%s” on node “%s”: %s"),
+                                                     cs_resource_get_name (resource),
+                                                     get_node_name (self, instance->node), detail);
     }
 }
 

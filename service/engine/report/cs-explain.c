@@ -163,17 +163,6 @@ explain_state (CsEngine      *self,
     explain_down (self, resource, explanation);
 }
 
-/* The status message of a pending resource says what it waits for. It may end in a command, which must be ready to paste. */
-static void
-lead_wait (const char    *name,
-           const char    *detail,
-           CsExplanation *explanation)
-{
-  g_autofree char *sentence = g_strdup_printf (_("Last status message of “%s”: %s."), name, detail);
-
-  cs_explain_lead (explanation, "%.*s", (int) strlen (sentence) - (g_str_has_suffix (sentence, ".") ? 1 : 0), sentence);
-}
-
 static void
 explain_resource (CsEngine      *self,
                   CsResource    *resource,
@@ -185,13 +174,14 @@ explain_resource (CsEngine      *self,
   gboolean is_pending = resource->state == CS_RESOURCE_ONLINE_PENDING || resource->state == CS_RESOURCE_OFFLINE_PENDING;
   g_autofree char *detail = cs_explain_dup_detail (resource);
 
+  /* A status message may end in a command, which must be ready to paste. So no period follows it. */
   if (*detail != '\0' && resource->state == CS_RESOURCE_FAILED)
-    cs_explain_lead (explanation, _("“%s” failed on node “%s”: %s."), name, get_owner_name (self, resource), detail);
+    cs_explain_lead (explanation, _("“%s” failed on node “%s”: %s"), name, get_owner_name (self, resource), detail);
   else if (*detail != '\0' && !is_pending)
-    cs_explain_say (explanation, _("Last status message of “%s”: %s."), name, detail);
+    cs_explain_say (explanation, _("Last status message of “%s”: %s"), name, detail);
   explain_state (self, resource, explanation);
   if (*detail != '\0' && is_pending)
-    lead_wait (name, detail, explanation);
+    cs_explain_lead (explanation, _("Last status message of “%s”: %s"), name, detail);
   cs_explain_check (self, resource, explanation);
   cs_probes_explain (self, resource, explanation);
   if (resource->state == CS_RESOURCE_FAILED && count > 0)

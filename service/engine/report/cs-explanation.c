@@ -121,12 +121,17 @@ cs_explain_dup_detail (const CsResource *resource)
   return dup_clause (resource->detail);
 }
 
+/* In @text (nullable), a line break ends a sentence that has no period. */
 static void
 insert_sentences (GVariantDict *result, const char *key, GPtrArray *list, GString *text)
 {
   g_variant_dict_insert_value (result, key, g_variant_new_strv ((const char *const *) list->pdata, list->len));
   for (guint i = 0; text != NULL && i < list->len; i++)
-    g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", (const char *) list->pdata[i]);
+    g_string_append_printf (text, "%s%s",
+                            text->len == 0                      ? ""
+                            : g_str_has_suffix (text->str, ".") ? " "
+                                                                : "\n",
+                            (const char *) list->pdata[i]);
   g_ptr_array_unref (list);
 }
 
