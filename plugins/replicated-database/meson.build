@@ -18,6 +18,7 @@ module_sources = replica_election_sources + files(
   'postgresql-hand-back.c',
   'postgresql-libraries.c',
   'postgresql-link.c',
+  'postgresql-migrate.c',
   'postgresql-plan.c',
   'postgresql-process.c',
   'postgresql-restore.c',

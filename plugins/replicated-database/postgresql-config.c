@@ -86,7 +86,7 @@ format_config (PostgresqlServer *self, const char *overrides)
     "port = %u\n%s"
     "# The cluster filters the sockets, and admits the addresses that are set above, its own and the virtual ones.\n"
     "listen_addresses = '*'\n",
-    self->has_old_senders ? POSTGRESQL_OLD_SENDERS : "", site, certificate->str, self->base.directory, self->hba_file,
+    self->senders_line != NULL ? self->senders_line : "", site, certificate->str, self->base.directory, self->hba_file,
     self->ident_file, self->socket_directories, self->base.port, overrides);
 }
 

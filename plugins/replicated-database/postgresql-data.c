@@ -8,6 +8,7 @@
 
 #include "postgresql-access.h"
 #include "postgresql-data.h"
+#include "postgresql-migrate.h"
 #include "replica-file.h"
 #include "replica-storage.h"
 #include "site-units.h"
@@ -223,17 +224,14 @@ postgresql_data_list_links (ReplicaServer *server)
 gboolean
 postgresql_data_abandon_rewind (ReplicaServer *server, GError **error)
 {
-  g_autofree char *old_flag = g_strconcat (server->directory, ".rewinding", NULL); /* of version 0.2 */
   g_autofree char *label = replica_file_read (server->directory, "backup_label", server->uid, NULL);
   gboolean is_restored = label != NULL && strstr (label, "pg_rewind") == NULL;
 
-  if (!replica_file_exists (server->state_directory, POSTGRESQL_INCOMPLETE_FILE)
-      && !g_file_test (old_flag, G_FILE_TEST_EXISTS))
+  if (!replica_file_exists (server->state_directory, POSTGRESQL_INCOMPLETE_FILE))
     return TRUE;
   return (is_restored
           || replica_file_write (server->directory, POSTGRESQL_INCOMPLETE_FILE, "", server->uid, server->gid, error))
-         && replica_file_remove (server->state_directory, POSTGRESQL_INCOMPLETE_FILE, server->uid, error)
-         && replica_server_call (server, server->user, CLUSTER_ARGV ("rm", "-f", "--", old_flag), error);
+         && replica_file_remove (server->state_directory, POSTGRESQL_INCOMPLETE_FILE, server->uid, error);
 }
 
 /* The server writes its command line into postmaster.opts at every start, except in single-user mode. */
@@ -305,8 +303,8 @@ postgresql_data_prepare (ReplicaServer *server, GError **error)
     return FALSE;
   /* No server runs here, but after a reboot another process may have its old ID. */
   replica_file_remove (server->directory, "postmaster.pid", server->uid, NULL);
-  return disable_service (self, error) && postgresql_data_abandon_rewind (server, error)
-         && postgresql_access_write_password (self, error);
+  return disable_service (self, error) && postgresql_migrate_rewind_flag (server, error)
+         && postgresql_data_abandon_rewind (server, error) && postgresql_access_write_password (self, error);
 }
 
 GPtrArray *

@@ -65,7 +65,7 @@ typedef struct
   gboolean has_terms;        /* the next three are final */
   gboolean admits_subnet;    /* the meaning of "auto" in Clients */
   gboolean had_wide_clients; /* a release before 0.6 has admitted all attached subnets */
-  gboolean has_old_senders;  /* a release before 0.5 has raised max_wal_senders */
+  const char *senders_line;  /* (nullable): a default for max_wal_senders, as a line of postgresql.conf */
   gboolean has_wide_client;  /* a client that needs that was seen during the upgrade */
   GHashTable *tls_nodes;     /* while a server of a release before 0.6 may run: the nodes that offer TLS; else NULL */
 

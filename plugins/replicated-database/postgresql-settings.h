@@ -10,7 +10,6 @@
 #define POSTGRESQL_SAVED_FILE "last-good.conf"
 /* In conf.d. */
 #define POSTGRESQL_SHARED_FILE "cluster-server.conf"
-#define POSTGRESQL_OLD_SENDERS "max_wal_senders = 32\n"
 #define POSTGRESQL_DEFAULT_KEEP_SIZE "wal_keep_size = 1GB\n"
 
 /* Returns the property Settings, an a{ss}, with the values that the server gets. */

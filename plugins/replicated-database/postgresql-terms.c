@@ -8,6 +8,7 @@
 #include "cluster-review-private.h"
 #include "cluster-shell.h"
 #include "postgresql-access.h"
+#include "postgresql-migrate.h"
 #include "postgresql-terms.h"
 
 /* The attribute "clients" is "subnet" or "none". Release 0.5 stored "samenet", and earlier ones nothing. The attribute
@@ -64,7 +65,7 @@ postgresql_terms_load (PostgresqlServer *self, GError **error)
       || (was_wide (record, clients) && !fetch (self, "wide-client", &wide, error)))
     return FALSE;
   self->has_terms = record != NULL;
-  self->has_old_senders = record != NULL && clients == NULL;
+  self->senders_line = postgresql_migrate_get_senders (record, clients);
   self->had_wide_clients = was_wide (record, clients);
   self->has_wide_client = wide != NULL;
   if (record == NULL)

@@ -31,17 +31,16 @@ is_primary (const ReplicaMarker *marker, const ReplicaRecord *record, const char
   return marker->generation == record->generation && g_str_equal (record->primary, node);
 }
 
-/* A promotion stores the record first, and then the marker. Version 0.2 stored it before the promotion. */
+/* A promotion stores the record first, and then the marker. */
 static void
 finish_promotion (ReplicaMarker *marker, const ReplicaRecord *record, const char *node)
 {
-  if (!g_str_equal (record->primary, node) || marker->generation >= record->generation
-      || (marker->state != REPLICA_COPY_PROMOTING && replica_record_is_open (record)))
+  if (marker->state != REPLICA_COPY_PROMOTING || !g_str_equal (record->primary, node)
+      || marker->generation >= record->generation)
     return;
   marker->generation = record->generation;
   marker->is_sole = FALSE;
-  if (marker->state == REPLICA_COPY_PROMOTING)
-    marker->state = REPLICA_COPY_INTACT;
+  marker->state = REPLICA_COPY_INTACT;
 }
 
 /* A replica that the cluster had given up may stream from a promotion that is then never recorded. */
@@ -144,6 +143,7 @@ replica_marker_assess (ReplicaMarker *marker,
     }
   else if (is_ours)
     {
+      replica_migrate_promotion (marker, record, node);
       finish_promotion (marker, record, node);
       is_restored = findings->is_restored || marker->state == REPLICA_COPY_RESTORED || marker->stamp < duplicate->stamp
                     || (marker->copy != 0 && marker->copy != duplicate->copy)

@@ -16,3 +16,13 @@ replica_migrate_get_marker_fields (void)
 {
   return "state=intact";
 }
+
+void
+replica_migrate_promotion (ReplicaMarker *marker, const ReplicaRecord *record, const char *node)
+{
+  if (replica_record_is_open (record) || marker->state == REPLICA_COPY_PROMOTING || !g_str_equal (record->primary, node)
+      || marker->generation >= record->generation)
+    return;
+  marker->generation = record->generation;
+  marker->is_sole = FALSE;
+}

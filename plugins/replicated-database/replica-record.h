@@ -43,7 +43,7 @@ typedef struct
   gboolean is_sealed; /* an election has begun; see replica-seal.h */
   char *replaces;     /* the text that the cluster held when this was last read or stored, or NULL */
 
-  /* These are 0 in a record of version 0.2. */
+  /* These are 0 if they are unknown. */
   guint64 system;   /* the server's own identifier of the database */
   guint64 timeline; /* of the primary */
   guint64 stamp;    /* of the primary's marker when it was demoted */
@@ -72,7 +72,7 @@ const ReplicaBranch *replica_record_find_branch (const ReplicaRecord *record, gu
 /* Returns NULL if @text is not a record. Unknown fields are ignored. */
 ReplicaRecord *replica_record_parse (const char *text);
 char *replica_record_format (const ReplicaRecord *record);
-/* FALSE if version 0.2 has begun a promotion and not finished it. */
+/* Whether the history is known. Until then, no copy can join the generation or vouch for it. */
 gboolean replica_record_is_open (const ReplicaRecord *record);
 void replica_record_free (ReplicaRecord *record);
 

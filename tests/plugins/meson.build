@@ -189,6 +189,10 @@ if host_machine.endian() == 'little'
     include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep]),
     suite: 'plugins', env: test_env)
 endif
+test('postgresql-migrate', executable('test-postgresql-migrate', 'test-postgresql-migrate.c',
+  files('../../plugins/replicated-database/postgresql-migrate.c', '../../plugins/replicated-database/replica-file.c'),
+  include_directories: [root_inc, include_directories('../../plugins/replicated-database')],
+  dependencies: [cluster_resource_dep, cluster_certificate_dep, cluster_text_dep, dependency('libpq'), check_dep]), suite: 'plugins', env: test_env)
 test('postgresql-segment', executable('test-postgresql-segment', 'test-postgresql-segment.c', files('../../plugins/replicated-database/postgresql-segment.c'),
   include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep]),
   suite: 'plugins', env: test_env)

@@ -227,6 +227,23 @@ START_TEST (reads_the_formats_of_each_release)
 }
 END_TEST
 
+START_TEST (continues_an_interrupted_promotion_of_release_0_2)
+{
+  g_autoptr (ReplicaRecord) begun =
+    replica_record_parse ("database=d generation=7 base=3 start=50 history= primary=n1 replicas= copies=0 end=0");
+  g_autoptr (ReplicaRecord) finished = replica_record_parse (RECORD "replicas= copies=0 end=0");
+  ReplicaMarker *chosen = MARKER (6, INTACT), *other = MARKER (6, INTACT), *outdated = MARKER (6, INTACT);
+
+  replica_marker_assess (chosen, MARKER (6, INTACT), &(ReplicaFindings){ 0 }, begun, "n1");
+  replica_marker_assess (other, MARKER (6, INTACT), &(ReplicaFindings){ 0 }, begun, "n2");
+  replica_marker_assess (outdated, MARKER (6, INTACT), &(ReplicaFindings){ 0 }, finished, "n1");
+  ck_assert_int_eq (replica_election_classify (begun, chosen), REPLICA_DATA_CURRENT);
+  ck_assert_uint_eq (chosen->generation, 7);
+  ck_assert_uint_eq (other->generation, 6);
+  ck_assert_uint_eq (outdated->generation, 6);
+}
+END_TEST
+
 START_TEST (parses_only_valid_records)
 {
   static const char *const invalid[] = {
@@ -318,6 +335,7 @@ main (void)
   tcase_add_test (all, rewinds_only_what_is_proven_unacknowledged);
   tcase_add_loop_test (all, assesses_the_files, 0, G_N_ELEMENTS (assessments));
   tcase_add_test (all, reads_the_formats_of_each_release);
+  tcase_add_test (all, continues_an_interrupted_promotion_of_release_0_2);
   tcase_add_test (all, parses_only_valid_records);
   suite_add_tcase (suite, all);
   srunner_run_all (runner, CK_ENV);
