@@ -34,7 +34,7 @@ dup_sentence (ClusterObject *object, const char *property)
   return capitalize (text);
 }
 
-/* Returns: (nullable): ReasonParts. It is missing before release 0.4, and empty if there is no reason. */
+/* Returns: (nullable): ReasonParts. A past state or a snapshot may lack it, and it is empty if there is no reason. */
 static GVariant *
 get_parts (ClusterObject *object)
 {

@@ -4,11 +4,11 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-alert-incident.h"
-#include "cs-alert-ledger.h"
 #include "cs-alert-queue.h"
 #include "cs-dictionary.h"
 #include "cs-event.h"
 #include "cs-incident-list.h"
+#include "cs-migrate-alerts.h"
 
 /*
  * Compares the incidents with the open problems, and notes in each incident what the receiver has yet to be told. That
@@ -177,27 +177,21 @@ consider_forgetting (Update *self, const Incident *incident)
                                                         cs_alert_get_name (alert), NULL, NULL, message));
 }
 
-/* An incident that release 0.3 or earlier opened is in the ledger, and keeps its identity. Returns whether one was
- * added. */
+/* Returns whether an incident was added. */
 static gboolean
 consider_opening (Update *self, GVariant *problem)
 {
   const CsIncidentList *list = self->list;
-  GVariant *earlier = cs_alert_ledger_find (list->model, list->settings, problem);
-  g_autofree char *opening = NULL, *key = NULL;
+  g_autofree char *opening = g_strdup_printf ("%" G_GINT64_FORMAT "-%03u", self->now_us, self->change->changes->len);
+  g_autofree char *key = g_strconcat (CS_INCIDENTS_FOLDER, list->name, "/", opening, NULL);
+  GVariant *event = cs_migrate_take_incident (list->model, list->settings, problem, self->change);
 
-  if (earlier == NULL && (is_acknowledged (problem) || !cs_alert_wants (list->settings, problem)))
-    return FALSE;
-  opening = g_strdup_printf ("%" G_GINT64_FORMAT "-%03u", self->now_us, self->change->changes->len);
-  key = g_strconcat (CS_INCIDENTS_FOLDER, list->name, "/", opening, NULL);
-  store (self->change, key,
-         earlier != NULL ? earlier
-                         : identify (problem, cs_model_get_name (list->model, CS_OBJECT_CLUSTER, ""),
-                                     cs_alert_get_text (problem, "name"), opening),
-         DUE_TRIGGER, 0);
-  if (earlier != NULL)
-    cs_alert_ledger_forget (list->settings, problem, self->change);
-  return TRUE;
+  if (event == NULL && !is_acknowledged (problem) && cs_alert_wants (list->settings, problem))
+    event = identify (problem, cs_model_get_name (list->model, CS_OBJECT_CLUSTER, ""),
+                      cs_alert_get_text (problem, "name"), opening);
+  if (event != NULL)
+    store (self->change, key, event, DUE_TRIGGER, 0);
+  return event != NULL;
 }
 
 /* The settings contain secrets, so they are stored only as long as there are incidents. */

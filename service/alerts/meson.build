@@ -12,6 +12,7 @@ alerts_dep = declare_dependency(
     'cs-alerts.c',
     'cs-incident-list.c',
     'cs-incident-senders.c',
+    'cs-migrate-alerts.c',
     'cs-outage.c',
   ), include_directories: root_inc, dependencies: alerts_deps),
   include_directories: include_directories('.'),

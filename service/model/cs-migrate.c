@@ -2,7 +2,9 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
+#include "cluster-text-file.h"
 #include "cs-attributes.h"
 #include "cs-checkpoint-chunks.h"
 #include "cs-checkpoint.h"
@@ -307,6 +309,20 @@ cs_migrate_change (CsModel *model, CsTree *tree, CsTransaction *change)
       if (is_same)
         g_ptr_array_remove_index (change->changes, i);
     }
+}
+
+/* Whether the @parameters of an import are a file in format 1 or 2. It may be the export of a release that accepted
+ * shell syntax and useless secret marks. No conversion keeps their meaning, so they must load as they are. */
+gboolean
+cs_migrate_is_unchecked_import (GVariant *parameters)
+{
+  g_autofree char *text = NULL;
+  const char *written = "";
+
+  if (g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(s)")))
+    g_variant_get_child (parameters, 0, "&s", &written);
+  text = cluster_text_decode (written, strlen (written), NULL);
+  return text == NULL || cluster_text_get_format (text) < 3;
 }
 
 /* Completes a client's @change, whose result is @after. A value that it sets is a choice. Where it would leave a key

@@ -35,6 +35,7 @@ void cs_migrate_keep_former_defaults (CsPropertyTable *table, CsObjectKind kind)
 gboolean cs_migrate_is_inherited (CsTree *tree, const char *key);
 
 void cs_migrate_change (CsModel *model, CsTree *tree, CsTransaction *change);
+gboolean cs_migrate_is_unchecked_import (GVariant *parameters);
 void cs_migrate_complete_change (CsModel *model, CsOverlay *after, CsTransaction *change);
 CsTransaction *cs_migrate_former_defaults (CsModel *model);
 gboolean cs_migrate_settings (CsModel *model, CsTransaction *change);

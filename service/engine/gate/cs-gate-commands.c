@@ -2,10 +2,8 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 
 #include "cluster-error.h"
-#include "cluster-text-file.h"
 #include "cs-command-syntax.h"
 #include "cs-engine-state.h"
 #include "cs-gate-private.h"
@@ -40,22 +38,7 @@ warn_of_pattern (CsGate *gate, const char *name, const char *command)
   cs_request_add_warning (gate->request, warning);
 }
 
-/* Whether the change comes from a file in format 1 or 2. It may be the export of a release that checked less. */
-gboolean
-cs_gate_is_old_file (CsGate *gate)
-{
-  g_autofree char *text = NULL;
-  const char *written = "";
-
-  if (gate->source != CS_GATE_IMPORT)
-    return FALSE;
-  if (g_variant_is_of_type (gate->request->parameters, G_VARIANT_TYPE ("(s)")))
-    g_variant_get_child (gate->request->parameters, 0, "&s", &written);
-  text = cluster_text_decode (written, strlen (written), NULL);
-  return text == NULL || cluster_text_get_format (text) < 3;
-}
-
-/* The exports and working commands of release 0.3 must still load. The list of problems then reports the command. */
+/* A command that only gets a warning is then in the list of problems. */
 static gboolean
 check_syntax (CsGate *gate, const char *object, const CsKey *parts, const char *command)
 {
@@ -65,7 +48,7 @@ check_syntax (CsGate *gate, const char *object, const CsKey *parts, const char *
     return FALSE;
   warn_of_pattern (gate, parts->property, command);
   if (cs_command_check (parts->property, command, &gate->error)
-      || (!cs_gate_is_old_file (gate) && !(parts->is_private && cs_command_may_be_literal (command))))
+      || (!gate->is_lenient && !(parts->is_private && cs_command_may_be_literal (command))))
     return gate->error == NULL;
   g_prefix_error (&gate->error, "%s: ", name != NULL ? name : parts->id);
   cs_request_add_warning (gate->request, gate->error->message);

@@ -98,7 +98,7 @@ find_fault (CsGate *gate, const char *object, CsObjectKind kind, const char *mar
   return NULL;
 }
 
-/* Only new marks are examined. The exports of earlier releases must still load, so an old file only gets a warning. */
+/* Only new marks are examined. */
 gboolean
 cs_gate_check_marks (CsGate *gate, const char *key, const CsKey *parts, GVariant *value)
 {
@@ -118,7 +118,7 @@ cs_gate_check_marks (CsGate *gate, const char *key, const CsKey *parts, GVariant
       g_autofree char *fault =
         !g_strv_contains (stored, marks[i]) ? find_fault (gate, object, parts->kind, marks[i]) : NULL;
 
-      if (fault != NULL && cs_gate_is_old_file (gate))
+      if (fault != NULL && gate->is_lenient)
         cs_request_add_warning (gate->request, fault);
       else if (fault != NULL)
         g_set_error_literal (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, fault);

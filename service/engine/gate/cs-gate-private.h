@@ -12,6 +12,7 @@ typedef struct
   CsEngine *engine;
   CsRequest *request;
   CsGateSource source;
+  gboolean is_lenient; /* shell syntax and useless secret marks only get a warning */
   CsOverlay *after;
   char *key; /* (nullable): the key that @error is about */
   GError *error;
@@ -23,7 +24,6 @@ gboolean cs_gate_check_conversion (CsGate *gate, const CsKey *parts);
 gboolean cs_gate_check_export (CsGate *gate, const CsKey *parts);
 gboolean cs_gate_check_command (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
 gboolean cs_gate_check_entries (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
-gboolean cs_gate_is_old_file (CsGate *gate);
 gboolean cs_gate_check_marks (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
 gboolean cs_gate_check_probe_ports (CsGate *gate);
 gboolean cs_gate_check_links (CsGate *gate);

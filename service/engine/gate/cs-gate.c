@@ -233,6 +233,7 @@ examine (CsGate *gate, CsTransaction *change)
 {
   gboolean skips = FALSE;
 
+  gate->is_lenient = gate->source == CS_GATE_IMPORT && cs_migrate_is_unchecked_import (gate->request->parameters);
   if (gate->source != CS_GATE_CALL)
     cs_migrate_change (gate->engine->model, cs_model_get_tree (gate->engine->model), change);
   if (gate->source == CS_GATE_RESTORE && g_variant_lookup (gate->request->options, "skip-invalid", "b", &skips)
