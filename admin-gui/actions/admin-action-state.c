@@ -8,6 +8,7 @@
 #include "admin-clone.h"
 #include "admin-health.h"
 #include "admin-sequence.h"
+#include "admin-volume.h"
 
 /* What the state of an object allows. The service has the last word: these only keep from menus what it would surely refuse. */
 
@@ -279,7 +280,8 @@ may_reload (ClusterObject *resource)
     return *command != '\0' || !g_str_equal (signal, "none");
   if (has_word (resource, "Type", "generic-service"))
     return !g_regex_match_simple ("\\.(path|socket|target|timer)$", unit, 0, 0);
-  return !has_word (resource, "Type", "file-share file-system generic-script ip-address network-name physical-disk replicated-volume virtual-machine");
+  return !has_word (resource, "Type", "file-share file-system generic-script ip-address network-name physical-disk virtual-machine")
+         && admin_volume_find (resource) != resource;
 }
 
 /* Whether a reload of its group means @resource. An agent without a known configuration may be a mere disk or address. */

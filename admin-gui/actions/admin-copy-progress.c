@@ -5,8 +5,7 @@
 
 #include "admin-accessible.h"
 #include "admin-copy-progress.h"
-#include "admin-value.h"
-#include "cluster-volume-record.h"
+#include "admin-volume.h"
 
 /* A bar for each volume whose data is being copied or compared. It is hidden while there is none.
  * The signal `changed` has the text of the first bar, or an empty string. */
@@ -36,7 +35,7 @@ static guint changed_signal;
 static gboolean
 is_volume (ClusterObject *object)
 {
-  return CLUSTER_IS_RESOURCE_OBJECT (object) && admin_value_is (object, "Type", CLUSTER_VOLUME_TYPE);
+  return CLUSTER_IS_RESOURCE_OBJECT (object) && admin_volume_find (object) != NULL;
 }
 
 /* Returns NULL if no node of @volume reports a progress. */

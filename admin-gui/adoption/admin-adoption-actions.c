@@ -6,7 +6,7 @@
 #include "admin-application-groups.h"
 #include "admin-standing.h"
 #include "admin-upkeep-window.h"
-#include "admin-volume-change.h"
+#include "admin-volume.h"
 
 /* The actions `win.adopt`, and those below, which act on the selected group or resource. */
 
@@ -25,7 +25,7 @@ find_target (GListModel *selection, AdminUpkeep upkeep)
            : CLUSTER_IS_GROUP (object) ? object
                                        : NULL;
   if (upkeep != ADMIN_UPKEEP_HAND_BACK)
-    return admin_volume_change_find_resource (object);
+    return admin_volume_find (object);
   return CLUSTER_IS_GROUP (object) ? CLUSTER_OBJECT (admin_application_groups_get_main (CLUSTER_GROUP (object))) : NULL;
 }
 

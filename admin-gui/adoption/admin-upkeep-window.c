@@ -149,13 +149,12 @@ static gboolean
 offer_copies (AdminUpkeepWindow *self, ClusterObject *resource, GVariant *attributes)
 {
   g_autofree char *record = admin_volume_change_find_record (resource, attributes);
-  g_autofree char *first = cluster_volume_record_get (record, "node0"),
-                  *second = cluster_volume_record_get (record, "node1");
-  g_autofree char *current = cluster_volume_record_get (record, "current");
+  g_autoptr (ClusterVolumeRecord) volume = cluster_volume_record_new (record);
+  const char *first = volume->copies[0].node, *second = volume->copies[1].node;
   g_autoptr (GPtrArray) primaries =
     cluster_group_dup_primaries (cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (resource)));
-  gboolean keeps_second =
-    g_str_equal (primaries->len > 0 ? cluster_object_get_name (primaries->pdata[0]) : current, second);
+  gboolean keeps_second = primaries->len > 0 ? g_str_equal (cluster_object_get_name (primaries->pdata[0]), second)
+                                             : volume->copies[1].is_current && !volume->copies[0].is_current;
   g_autoptr (GtkStringList) names =
     gtk_string_list_new ((const char *[]){ keeps_second ? first : second, keeps_second ? second : first, NULL });
 

@@ -3,8 +3,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-value.h"
 #include "admin-volume-change.h"
+#include "admin-volume.h"
 #include "cluster-adoption-text.h"
 #include "cluster-volume-change.h"
 #include "cluster-volume-record.h"
@@ -56,8 +56,7 @@ is_new_pool (ClusterObject *node, const char *pool)
 static void
 ask_node (AdminProcedure *procedure, const ClusterVolumeCall *call)
 {
-  ClusterResourceType *type =
-    cluster_client_find_resource_type (admin_procedure_get_client (procedure), CLUSTER_VOLUME_TYPE);
+  ClusterResourceType *type = admin_volume_find_type (admin_procedure_get_client (procedure));
 
   if (type == NULL)
     admin_procedure_refuse (procedure, "%s", _ ("This cluster has no resource type for replicated volumes."));
@@ -98,21 +97,6 @@ add_calls (AdminProcedure *procedure, const GPtrArray *calls, gboolean is_plan)
         admin_procedure_add_control (procedure, call->object, NULL, call->verb, call->arguments,
                                      call->phase == CLUSTER_VOLUME_AWAIT ? ADMIN_CALL_REPEATS : 0);
     }
-}
-
-/* Returns: (transfer none) (nullable): @object if it is a volume, or the volume of the group @object */
-ClusterObject *
-admin_volume_change_find_resource (ClusterObject *object)
-{
-  g_autoptr (GPtrArray) resources = NULL;
-
-  if (!CLUSTER_IS_GROUP (object))
-    return CLUSTER_IS_RESOURCE_OBJECT (object) && admin_value_is (object, "Type", CLUSTER_VOLUME_TYPE) ? object : NULL;
-  resources = admin_value_list_objects (object, "Resources");
-  for (guint i = 0; i < resources->len; i++)
-    if (admin_value_is (resources->pdata[i], "Type", CLUSTER_VOLUME_TYPE))
-      return resources->pdata[i];
-  return NULL;
 }
 
 /* Returns an empty string if @node has no pool. */

@@ -5,7 +5,6 @@
 
 G_BEGIN_DECLS
 
-ClusterObject *admin_volume_change_find_resource (ClusterObject *object);
 char *admin_volume_change_dup_pool (ClusterObject *node);
 char *admin_volume_change_dup_setting (ClusterObject *resource, const char *name);
 char *admin_volume_change_find_record (ClusterObject *resource, GVariant *attributes);

@@ -9,8 +9,8 @@
 #include "admin-health.h"
 #include "admin-resource-health.h"
 #include "admin-value.h"
+#include "admin-volume.h"
 #include "cluster-problem-list.h"
-#include "cluster-volume-record.h"
 
 /* Where the data of an application is, and how current its copies are. */
 
@@ -209,7 +209,7 @@ admin_group_summary_of_data (ClusterObject *group)
 {
   GPtrArray *rows = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GPtrArray) resources = admin_value_list_objects (group, "Resources");
-  ClusterObject *volume = find_type (resources, CLUSTER_VOLUME_TYPE), *guest = find_type (resources, "virtual-machine");
+  ClusterObject *volume = admin_volume_find (group), *guest = find_type (resources, "virtual-machine");
   gboolean has_mounts = find_type (resources, "file-system") != NULL;
 
   for (guint i = 0; i < resources->len; i++)

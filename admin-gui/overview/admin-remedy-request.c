@@ -4,8 +4,8 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-remedy-request.h"
-#include "admin-value.h"
 #include "admin-versions.h"
+#include "admin-volume.h"
 #include "cluster-problem-list.h"
 
 /* The requests that carry out remedies. */
@@ -73,8 +73,7 @@ AdminRequest *
 admin_remedy_request_new_control (ClusterObject *resource, const char *verb, const char *node)
 {
   /* Another type may mean something else by the verbs of a volume. */
-  g_autofree char *name =
-    g_strconcat (admin_value_is (resource, "Type", "replicated-volume") ? "volume-" : "", verb, NULL);
+  g_autofree char *name = g_strconcat (admin_volume_find (resource) == resource ? "volume-" : "", verb, NULL);
   const AdminAction *action = admin_action_find_remedy (name);
   gboolean is_known = action != NULL && action->argument == ADMIN_ARGUMENT_CONTROL;
   AdminRequest *request = new_request (is_known ? action : admin_action_find ("control"), resource);

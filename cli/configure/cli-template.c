@@ -13,11 +13,11 @@
 #include "cli-table.h"
 #include "cli-template.h"
 #include "cli-value.h"
+#include "cli-volume.h"
 #include "cluster-answers.h"
 #include "cluster-blueprint.h"
 #include "cluster-spelling.h"
 #include "cluster-template-list.h"
-#include "cluster-volume-record.h"
 
 static void
 print_list (CliContext *context,
@@ -373,7 +373,7 @@ cli_template_run_create (CliCommand  *command,
   g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, "CreateApplication",
                                         cluster_blueprint_to_arguments (blueprint, cli_settings_to_variant (settings->common))));
   for (guint i = 0; i < blueprint->resources->len; i++)
-    if (g_str_equal (((ClusterBlueprintResource *) blueprint->resources->pdata[i])->from->type, CLUSTER_VOLUME_TYPE)
+    if (cli_volume_is_type (cli_model_lookup_type (model, ((ClusterBlueprintResource *) blueprint->resources->pdata[i])->from->type))
         && cli_model_lookup (model, cluster_kind_find ("group"), blueprint->name) == NULL)
       return cli_adopt_run_plan (command, ((CliCall *) calls->pdata[0])->arguments, error);
   return cli_change_run (command, calls, TRUE, error);

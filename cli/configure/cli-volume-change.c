@@ -8,6 +8,7 @@
 #include "cli-change.h"
 #include "cli-json.h"
 #include "cli-volume.h"
+#include "cluster-error.h"
 #include "cluster-volume-change.h"
 #include "cluster-volume-record.h"
 
@@ -67,9 +68,14 @@ static GVariant *
 control_type (CliContext *context, const CliObject *node, const char *verb, GVariant *input, GError **error)
 {
   g_autoptr (GVariant) owned = g_variant_ref_sink (input);
-  const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, error);
+  g_autoptr (GPtrArray) types = cli_model_list (context->model, cluster_kind_find ("type"));
 
-  return type != NULL ? control (context, type, node, verb, owned, error) : NULL;
+  for (guint i = 0; i < types->len; i++)
+    if (cli_volume_is_type (types->pdata[i]))
+      return control (context, types->pdata[i], node, verb, owned, error);
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
+                       _ ("No module on this node provides replicated volumes"));
+  return NULL;
 }
 
 /* Sends @verb to the type on @node. A problem in the reply is an error. */

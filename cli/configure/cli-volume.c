@@ -26,35 +26,31 @@ find_figures (CliModel *model, const CliObject *resource, const char *node_name)
 
 /* Returns how many copies are current. */
 static guint
-add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, const char *record)
+add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, const ClusterVolumeRecord *record)
 {
-  static const char *const keys[][3] = { { "node0", "size0", "address0" }, { "node1", "size1", "address1" } };
   GVariantBuilder copies = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-  g_autofree char *names = cluster_volume_record_get (record, "current");
-  g_auto (GStrv) current = g_strsplit (names, "/", -1);
+  guint n_current = 0;
   guint64 least = 0;
 
-  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (record->copies); i++)
     {
-      g_autofree char *node = cluster_volume_record_get (record, keys[i][0]),
-                      *size = cluster_volume_record_get (record, keys[i][1]),
-                      *address = cluster_volume_record_get (record, keys[i][2]);
-      g_autoptr (GVariant) figures = find_figures (model, resource, node);
+      const ClusterVolumeCopy *recorded = &record->copies[i];
+      g_autoptr (GVariant) figures = find_figures (model, resource, recorded->node);
       g_auto (GVariantDict) copy = G_VARIANT_DICT_INIT (figures);
-      guint64 bytes = g_ascii_strtoull (size, NULL, 10);
 
-      if (*node == '\0')
+      if (*recorded->node == '\0')
         continue;
-      if (bytes != 0 && (least == 0 || bytes < least))
-        least = bytes;
-      g_variant_dict_insert (&copy, "node", "s", node);
-      g_variant_dict_insert (&copy, "address", "s", address);
-      g_variant_dict_insert (&copy, "current", "b", g_strv_contains ((const char *const *) current, node));
+      if (recorded->size_bytes != 0 && (least == 0 || recorded->size_bytes < least))
+        least = recorded->size_bytes;
+      n_current += recorded->is_current ? 1 : 0;
+      g_variant_dict_insert (&copy, "node", "s", recorded->node);
+      g_variant_dict_insert (&copy, "address", "s", recorded->address);
+      g_variant_dict_insert (&copy, "current", "b", recorded->is_current);
       g_variant_builder_add_value (&copies, g_variant_dict_end (&copy));
     }
   g_variant_dict_insert (volume, "size-bytes", "t", least);
   g_variant_dict_insert_value (volume, "copies", g_variant_builder_end (&copies));
-  return g_strv_length (current);
+  return n_current;
 }
 
 static const char *
@@ -81,24 +77,23 @@ get_state (GVariantDict *volume, guint n_current)
 }
 
 static GVariant *
-describe (CliModel *model, const char *name, const CliObject *resource, const char *record)
+describe (CliModel *model, const char *name, const CliObject *resource, const char *text)
 {
   g_auto (GVariantDict) volume = G_VARIANT_DICT_INIT (NULL);
-  g_autofree char *phase = cluster_volume_record_get (record, "phase"),
-                  *port = cluster_volume_record_get (record, "port");
+  g_autoptr (ClusterVolumeRecord) record = cluster_volume_record_new (text);
   const CliObject *group = resource != NULL ? cli_model_get (model, cli_object_get_string (resource, "Group")) : NULL;
   g_autoptr (GVariant) properties = resource != NULL ? cli_object_get (resource, "PrivateProperties") : NULL;
   guint n_current = add_copies (&volume, model, resource, record);
   g_auto (GStrv) directories = NULL;
   const char *state = resource != NULL ? "new" : "unfinished";
 
-  if (g_str_equal (phase, "ready"))
+  if (record->is_ready)
     state = resource != NULL ? get_state (&volume, n_current) : "kept";
   if (properties == NULL || !g_variant_lookup (properties, "Directories", "^as", &directories))
     directories = g_new0 (char *, 1);
   g_variant_dict_insert (&volume, "name", "s", name);
   g_variant_dict_insert (&volume, "state", "s", state);
-  g_variant_dict_insert (&volume, "port", "u", (guint) g_ascii_strtoull (port, NULL, 10));
+  g_variant_dict_insert (&volume, "port", "u", record->port);
   g_variant_dict_insert (&volume, "group", "s", group != NULL ? cli_object_get_name (group) : "");
   g_variant_dict_insert (&volume, "resource", "s", resource != NULL ? cli_object_get_name (resource) : "");
   g_variant_dict_insert (&volume, "directories", "^as", directories);
@@ -134,6 +129,15 @@ compare_names (gconstpointer a, gconstpointer b)
                  cli_adopt_get_text (*(GVariant *const *) b, "name"));
 }
 
+/* @type may be NULL. */
+gboolean
+cli_volume_is_type (const CliObject *type)
+{
+  g_autoptr (GVariant) declared = type != NULL ? cli_object_get (type, "Properties") : NULL;
+
+  return cluster_volume_is_type (declared);
+}
+
 /* Returns: (element-type GVariant) (nullable): all volumes, sorted by name */
 GPtrArray *
 cli_volume_list (CliContext *context, GError **error)
@@ -153,8 +157,8 @@ cli_volume_list (CliContext *context, GError **error)
     {
       g_autoptr (GVariant) properties = cli_object_get (resources->pdata[i], "PrivateProperties");
 
-      if (!g_str_equal (cli_object_get_string (resources->pdata[i], "Type"), CLUSTER_VOLUME_TYPE) || properties == NULL
-          || !g_variant_lookup (properties, "VolumeName", "&s", &name))
+      if (properties == NULL || !g_variant_lookup (properties, "VolumeName", "&s", &name)
+          || !cli_volume_is_type (cli_model_get_type (model, resources->pdata[i])))
         continue;
       g_ptr_array_add (volumes, describe (model, name, resources->pdata[i], g_hash_table_lookup (records, name)));
       g_hash_table_remove (records, name);

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+gboolean cli_volume_is_type (const CliObject *type);
 GPtrArray *cli_volume_list (CliContext *context, GError **error);
 GVariant *cli_volume_lookup (GPtrArray *volumes, const char *key, const char *name);
 GVariant *cli_volume_find (CliContext *context, const char *name, GError **error);

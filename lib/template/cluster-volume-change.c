@@ -142,28 +142,26 @@ cluster_volume_list_replacement_calls (const ClusterVolumeSource *source,
                                        const char *new_pool,
                                        GError **error)
 {
-  g_autofree char *first = cluster_volume_record_get (record, "node0"), *new_name = dup_text (source, node, "Name");
-  gboolean is_first = g_str_equal (first, old_name);
-  g_autofree char *peer_name = cluster_volume_record_get (record, is_first ? "node1" : "node0");
-  g_autofree char *address = cluster_volume_record_get (record, is_first ? "address1" : "address0");
-  g_autofree char *port = cluster_volume_record_get (record, "port");
+  g_autoptr (ClusterVolumeRecord) volume = cluster_volume_record_new (record);
+  const ClusterVolumeCopy *kept = &volume->copies[g_str_equal (volume->copies[0].node, old_name) ? 1 : 0];
+  g_autofree char *new_name = dup_text (source, node, "Name");
   g_autoptr (GVariant) properties = source->get_value (resource, "PrivateProperties");
   g_autoptr (GVariantDict) input = describe_copy (source, resource, node, new_pool);
-  gpointer peer = source->find_node (source->client, peer_name), old = source->find_node (source->client, old_name);
+  gpointer peer = source->find_node (source->client, kept->node), old = source->find_node (source->client, old_name);
   GPtrArray *calls;
 
   if (peer == node)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _ ("Node “%s” has the other copy. Choose another node."), peer_name);
+                   _ ("Node “%s” has the other copy. Choose another node."), kept->node);
       return NULL;
     }
   calls = g_ptr_array_new_with_free_func (free_call);
   if (peer != NULL && properties != NULL)
     add_control (calls, CLUSTER_VOLUME_ASK, peer, "check-create", properties);
   g_variant_dict_insert (input, "is-replacement", "b", TRUE);
-  g_variant_dict_insert (input, "peer", "s", address);
-  g_variant_dict_insert (input, "port", "u", (guint) g_ascii_strtoull (port, NULL, 10));
+  g_variant_dict_insert (input, "peer", "s", kept->address);
+  g_variant_dict_insert (input, "port", "u", volume->port);
   add_control (calls, CLUSTER_VOLUME_CHECK, node, "check-pool", g_variant_dict_end (input));
   if (new_pool != NULL)
     set_pool (calls, new_name, new_pool);

@@ -19,7 +19,9 @@
 static gboolean
 is_imported (CsAdoption *self)
 {
-  return g_str_equal (cs_adoption_read_record (self, "phase"), "ready");
+  g_autoptr (ClusterVolumeRecord) record = cs_adoption_read_record (self);
+
+  return record->is_ready;
 }
 
 static const char *
@@ -156,12 +158,14 @@ queue_attribute_deletion (CsAdoption *self, const char *node, const char *prefix
 void
 cs_adoption_queue_new_volume (CsAdoption *self)
 {
+  g_autoptr (ClusterVolumeRecord) record = cs_adoption_read_record (self);
+
   /* An earlier group's promotion score would stop the server before the first copy. */
   for (guint i = 0; i < self->n_nodes; i++)
     queue_attribute_deletion (self, self->nodes[i].name, CS_ATTRIBUTE_SCORE_PREFIX, self->volume.resource);
-  if (g_str_equal (cs_adoption_read_record (self, "phase"), "new"))
+  if (record->is_unfinished)
     {
-      queue_attribute_deletion (self, "", CLUSTER_VOLUME_PORT_PREFIX, cs_adoption_read_record (self, "port"));
+      queue_attribute_deletion (self, "", CLUSTER_VOLUME_PORT_PREFIX, cs_adoption_format (self, "%u", record->port));
       queue_attribute_deletion (self, "", CLUSTER_VOLUME_RECORD_PREFIX,
                                 cs_adoption_get_text (self->volume.properties, "VolumeName"));
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cluster-volume-record.h"
 #include "cs-adoption.h"
 #include "cs-phrase.h"
 #include "cs-round.h"
@@ -216,7 +217,7 @@ void cs_adoption_survey_node (CsAdoption *self, guint index);
 
 /* cs-adoption-volume.c */
 const char *cs_adoption_find_volume_type (CsModel *model);
-const char *cs_adoption_read_record (CsAdoption *self, const char *key);
+ClusterVolumeRecord *cs_adoption_read_record (CsAdoption *self);
 const char *cs_adoption_join_directories (CsAdoption *self);
 void cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *properties, const char **owners);
 void cs_adoption_check_space (CsAdoption *self);

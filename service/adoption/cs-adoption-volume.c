@@ -91,15 +91,14 @@ cs_adoption_find_volume_type (CsModel *model)
   return NULL;
 }
 
-/* Returns a field of the record that the volume's module keeps, or an empty string. */
-const char *
-cs_adoption_read_record (CsAdoption *self, const char *key)
+/* Returns: (transfer full): the record that the volume's module keeps, which may be empty */
+ClusterVolumeRecord *
+cs_adoption_read_record (CsAdoption *self)
 {
   g_autofree char *name =
     g_strconcat (CLUSTER_VOLUME_RECORD_PREFIX, cs_adoption_get_text (self->volume.properties, "VolumeName"), NULL);
-  g_autofree char *value = cluster_volume_record_get (cs_attributes_lookup (self->model, "", name).value, key);
 
-  return g_intern_string (value);
+  return cluster_volume_record_new (cs_attributes_lookup (self->model, "", name).value);
 }
 
 const char *
@@ -155,15 +154,18 @@ refuse_overlap (CsAdoption *self, CsResource *other)
 void
 cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *properties, const char **owners)
 {
+  g_autoptr (ClusterVolumeRecord) record = NULL;
+
   self->volume = (CsAdoptionVolume){ cs_adoption_find_volume_type (self->model), resource, properties, owners };
   if (self->volume.type == NULL)
     cs_adoption_refuse (self, "data", "%s", _ ("No module on this node provides replicated volumes"));
-  self->volume.is_kept = g_str_equal (cs_adoption_read_record (self, "phase"), "ready");
+  record = cs_adoption_read_record (self);
+  self->volume.is_kept = record->is_ready;
   if (self->volume.is_kept)
     {
       self->volume.owners = cs_adoption_keep (self, g_new0 (const char *, 3));
-      self->volume.owners[0] = cs_adoption_read_record (self, "node0");
-      self->volume.owners[1] = cs_adoption_read_record (self, "node1");
+      self->volume.owners[0] = cs_adoption_keep (self, g_strdup (record->copies[0].node));
+      self->volume.owners[1] = cs_adoption_keep (self, g_strdup (record->copies[1].node));
     }
   reduce_directories (self);
   if (*cs_adoption_join_directories (self) == '\0')
@@ -309,8 +311,8 @@ choose_second (CsAdoption *self)
 static void
 choose_size (CsAdoption *self)
 {
-  guint64 kept = MAX (g_ascii_strtoull (cs_adoption_read_record (self, "size0"), NULL, 10),
-                      g_ascii_strtoull (cs_adoption_read_record (self, "size1"), NULL, 10));
+  g_autoptr (ClusterVolumeRecord) record = cs_adoption_read_record (self);
+  guint64 kept = MAX (record->copies[0].size_bytes, record->copies[1].size_bytes);
   guint64 data = MAX (get_bytes (self, 0, "space-bytes"), get_bytes (self, 0, "data-bytes"));
   guint64 room = MIN (get_bytes (self, 0, "free-bytes"), get_bytes (self, 1, "free-bytes"));
   guint64 size = self->volume.is_kept && kept != 0 ? kept : cs_adoption_choose_size (data, room);

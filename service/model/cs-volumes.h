@@ -6,7 +6,11 @@
 G_BEGIN_DECLS
 
 /* A volume is a promotable resource with the trait DirectoriesProperty. Its promotion covers these directories, and the
- * first one copies their contents. */
+ * first one copies their contents. Its copies report these figures, and only cs-volumes.c reads them:
+ *
+ *   imported (b)        the first copy is complete; the degradation `import-failed` says that it has failed
+ *   resync-percent (u)  present while the copy is brought up to date, like the degradation `catching-up`
+ *   replication, disk   `streaming` and `up-to-date` once that has ended */
 
 /* An option that no client can set: an adoption has chosen the volume's nodes. For CreateApplication it is a switch.
  * For Group.Replicate it is the new resource, as an entry of CreateApplication. */

@@ -6,6 +6,7 @@
 #include "admin-place.h"
 #include "admin-plan-window.h"
 #include "admin-request-draft.h"
+#include "volume-type.h"
 #include "window-fixture.h"
 #include "window-picture.h"
 
@@ -176,9 +177,10 @@ END_TEST
 START_TEST (test_remedies_of_a_module)
 {
   open_window ();
+  window_fixture_add (VOLUME_TYPE_PATH, "org.cluster.ResourceType", VOLUME_TYPE_VALUES);
   window_fixture_set (GROUP, "org.cluster.Group", "{'Resources': <[@o '" RESOURCE "']>}");
   window_fixture_set (RESOURCE, "org.cluster.Resource",
-                      "{'Type': <'replicated-volume'>, 'Health': <[{'node': <@o '/org/cluster/node/1'>},"
+                      "{'Type': <'mirror'>, 'Health': <[{'node': <@o '/org/cluster/node/1'>},"
                       " {'node': <@o '" NODE "'>}]>}");
   add_problem ("resource-degraded", "warning", RESOURCE,
                "'remedies': <[" EXPLAIN ", {'action': <'use-copy'>, 'object': <@o '" RESOURCE "'>},"

@@ -11,6 +11,7 @@
 #include "cluster-catalog.h"
 #include "cluster-format.h"
 #include "cluster-remedy.h"
+#include "volume-type.h"
 
 /* A problem has the same remedies in all languages, whatever its message advises.
  * usage: test-administrator-remedies CATALOG_DIRECTORY LANGUAGE... */
@@ -112,8 +113,10 @@ START_TEST (remedies_are_equal_in_all_languages)
 
   speak (languages[_i]);
   formats = list_formats ();
+  fixture_tell ("Add", g_variant_new ("(ss@a{sv})", VOLUME_TYPE_PATH, "org.cluster.ResourceType",
+                                      g_variant_new_parsed (VOLUME_TYPE_VALUES)));
   set (GROUP, "org.cluster.Group", g_variant_new_parsed ("{'Name': <'7'>, 'Resources': <[@o '" RESOURCE "']>}"));
-  set (RESOURCE, "org.cluster.Resource", g_variant_new_parsed ("{'Name': <'7'>, 'Type': <'replicated-volume'>}"));
+  set (RESOURCE, "org.cluster.Resource", g_variant_new_parsed ("{'Name': <'7'>, 'Type': <'mirror'>}"));
   set_problems (formats);
   english = list_remedies ("en", &n_foreign_in_english);
   translated = list_remedies (languages[_i], &n_foreign);

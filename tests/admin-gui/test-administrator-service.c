@@ -7,6 +7,7 @@
 #include "admin-outages.h"
 #include "admin-plan.h"
 #include "client-fixture.h"
+#include "volume-type.h"
 
 /* The colors and the summary of an application, without a display. */
 
@@ -204,8 +205,9 @@ END_TEST
 
 START_TEST (test_the_copies_of_a_volume)
 {
+  tell ("Add", VOLUME_TYPE_PATH, "org.cluster.ResourceType", VOLUME_TYPE_VALUES);
   set (GROUP, "{'PrimaryCount': <uint32 1>, " INSTANCES ("primary", "replica") "}");
-  set (RESOURCE, "{'Type': <'replicated-volume'>, 'PrivateProperties': <{'Directories': <['/var/mail']>}>, 'Health': <["
+  set (RESOURCE, "{'Type': <'mirror'>, 'PrivateProperties': <{'Directories': <['/var/mail']>}>, 'Health': <["
                  "{" A "'figures': <{'has-data': <true>, 'synchronous': <false>, 'size-bytes': <uint64 1024>, "
                  "'used-percent': <uint32 7>}>}, "
                  "{" B "'figures': <{'has-data': <false>, 'synchronous': <false>, 'resync-percent': <uint32 40>}>}]>}");

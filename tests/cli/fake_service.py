@@ -134,7 +134,9 @@ class Service:
                      if name == "web" else {})
 
     def make_volume(self):
-        self.add(path_of("resource_type", "replicated_2dvolume"), "ResourceType", Name="replicated-volume")
+        self.add(path_of("resource_type", "replicated_2dvolume"), "ResourceType", Name="replicated-volume",
+                 Properties=[{"name": variant("s", name), "type": variant("s", kind)}
+                             for name, kind in [("VolumeName", "s"), ("Size", "s"), ("Directories", "as")]])
         self.add(path_of("resource", "b" * 16), "Resource", Id="b" * 16, Name="files-volume", State="offline",
                  Type="replicated-volume", Group=path_of("group", f"{2:016x}"),
                  PrivateProperties={"VolumeName": variant("s", "Files"), "Size": variant("s", "20G")})

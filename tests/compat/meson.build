@@ -12,7 +12,7 @@ test('compat-type-table', executable('test-type-table', 'test-type-table.c', inc
 
 test_frames = executable('test-frames', 'test-frames.c', include_directories: root_inc, dependencies: [replication_dep, check_dep])
 test_volume_records = executable('test-volume-records', 'test-volume-records.c', '../../plugins/replicated-volume/volume-record.c',
-  include_directories: [root_inc, include_directories('../../plugins/replicated-volume')], dependencies: [gio_dep, cluster_error_dep, check_dep])
+  include_directories: [root_inc, include_directories('../../plugins/replicated-volume')], dependencies: [gio_dep, cluster_text_dep, check_dep])
 
 foreach version, commit : releases
   # Stored data opens in every later release. Programs keep working if they were written for 0.5 or later.

@@ -4,6 +4,7 @@
 #include <check.h>
 #include <stdlib.h>
 
+#include "cluster-volume-record.h"
 #include "volume-record.h"
 
 /* usage: test-volume-records VOLUME-RECORDS.TXT */
@@ -22,6 +23,25 @@ START_TEST (every_word_is_kept)
   new_words = g_strsplit (written, " ", -1);
   for (guint i = 0; old_words[i] != NULL; i++)
     ck_assert_msg (g_strv_contains ((const char *const *) new_words, old_words[i]), "%s is lost", old_words[i]);
+}
+END_TEST
+
+START_TEST (the_clients_read_what_the_module_reads)
+{
+  g_autoptr (ClusterVolumeRecord) seen = cluster_volume_record_new (lines[_i]);
+  VolumeRecord record;
+
+  ck_assert (volume_record_parse (&record, lines[_i], NULL));
+  ck_assert_int_eq (seen->is_ready, record.is_ready);
+  ck_assert_int_eq (seen->is_unfinished, !record.is_ready);
+  ck_assert_uint_eq (seen->port, record.port);
+  for (int i = 0; i < 2; i++)
+    {
+      ck_assert_str_eq (seen->copies[i].node, record.slots[i].node);
+      ck_assert_str_eq (seen->copies[i].address, record.slots[i].address);
+      ck_assert_uint_eq (seen->copies[i].size_bytes, record.slots[i].size);
+      ck_assert_int_eq (seen->copies[i].is_current, (record.current & VOLUME_ONLY (i)) != 0);
+    }
 }
 END_TEST
 
@@ -57,6 +77,7 @@ main (int argc, char **argv)
     g_error ("cannot read the records");
   lines = g_strsplit (g_strchomp (text), "\n", -1);
   tcase_add_loop_test (tcase, every_word_is_kept, 0, g_strv_length (lines));
+  tcase_add_loop_test (tcase, the_clients_read_what_the_module_reads, 0, g_strv_length (lines));
   tcase_add_test (tcase, the_survivor_has_the_only_current_copy);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);

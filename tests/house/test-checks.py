@@ -234,6 +234,13 @@ class TypeNames(Fixture):
         self.write("service/engine/state/a.c", 'f ("other-db");\n')
         self.assert_refused("type-names", "service/engine/state/a.c:1", "other-db")
 
+    def test_only_its_plugin_names_the_type_of_volumes(self):
+        self.write("plugins/mirror/mirror.type", "[Resource Type]\nTypes=mirror\n[Traits]\nImportsData=true\n")
+        self.write("plugins/mirror/a.c", 'f ("mirror");\n')
+        self.assert_accepted("type-names")
+        self.write("cli/b.c", '\nf ("disk mirror share");\n')
+        self.assert_refused("type-names", "cli/b.c:2", "mirror")
+
 
 class Spawns(Fixture):
     def test_the_one_function_is_accepted(self):

@@ -67,12 +67,13 @@ choose (const char *name, guint wanted, ReadAttribute read_attribute, gpointer s
 static guint
 read_recorded (GVariant *attributes, const char *name)
 {
-  g_autofree char *attribute = g_strconcat (CLUSTER_VOLUME_RECORD_PREFIX, name, NULL), *port = NULL;
-  const char *record = NULL;
+  g_autofree char *attribute = g_strconcat (CLUSTER_VOLUME_RECORD_PREFIX, name, NULL);
+  g_autoptr (ClusterVolumeRecord) record = NULL;
+  const char *text = NULL;
 
-  g_variant_lookup (attributes, attribute, "&s", &record);
-  port = cluster_volume_record_get (record, "port");
-  return (guint) g_ascii_strtoull (port, NULL, 10);
+  g_variant_lookup (attributes, attribute, "&s", &text);
+  record = cluster_volume_record_new (text);
+  return record->port;
 }
 
 guint
