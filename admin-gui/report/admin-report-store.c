@@ -6,6 +6,7 @@
 #include <glib/gstdio.h>
 
 #include "admin-report-store.h"
+#include "cluster-text-order.h"
 
 /* The reports that are kept: a folder for each cluster in the user's state directory, a file for each report, whose name is its time. */
 
@@ -16,13 +17,6 @@ get_folder (const char *id)
   g_autofree char *name = g_strconcat ("cluster-", escaped, NULL);
 
   return g_build_filename (g_get_user_state_dir (), "cluster-administrator", "reports", name, NULL);
-}
-
-static int
-compare_names (gconstpointer a,
-               gconstpointer b)
-{
-  return g_strcmp0 (*(const char *const *) a, *(const char *const *) b);
 }
 
 /* (element-type filename): the oldest first */
@@ -36,7 +30,7 @@ list_names (const char *folder)
   while (directory != NULL && (name = g_dir_read_name (directory)) != NULL)
     if (g_str_has_suffix (name, ".report"))
       g_ptr_array_add (names, g_strdup (name));
-  g_ptr_array_sort (names, compare_names);
+  g_ptr_array_sort (names, cluster_text_order);
   return names;
 }
 

@@ -105,20 +105,6 @@ admin_timescale_get_place (const AdminTimescale *self,
 }
 
 /**
- * admin_timescale_get_time:
- * @self: a scale
- * @place: as admin_timescale_get_place() gives it
- *
- * Returns: the time there, never later than now
- */
-gint64
-admin_timescale_get_time (const AdminTimescale *self,
-                          double                place)
-{
-  return MIN (self->last_us, self->from_us + (gint64) (place * (double) (self->to_us - self->from_us)));
-}
-
-/**
  * admin_timescale_choose_step:
  * @self: a scale
  * @n_steps: so many there is room for

@@ -33,8 +33,6 @@ void     admin_timescale_set_last    (AdminTimescale       *self,
                                       gint64                last_us);
 double   admin_timescale_get_place   (const AdminTimescale *self,
                                       gint64                time_us);
-gint64   admin_timescale_get_time    (const AdminTimescale *self,
-                                      double                place);
 gint64   admin_timescale_choose_step (const AdminTimescale *self,
                                       guint                 n_steps);
 gint64   admin_timescale_first_step  (const AdminTimescale *self,

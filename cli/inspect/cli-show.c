@@ -13,13 +13,7 @@
 #include "cli-table.h"
 #include "cli-value.h"
 #include "cluster-plain-value.h"
-
-static int
-compare_names (gconstpointer a,
-               gconstpointer b)
-{
-  return g_strcmp0 (*(const char *const *) a, *(const char *const *) b);
-}
+#include "cluster-text-order.h"
 
 static void
 add_line (CliTable   *table,
@@ -44,7 +38,7 @@ add_dictionary (CliTable *table,
   g_variant_iter_init (&iter, values);
   while (g_variant_iter_next (&iter, "{&sv}", &name, NULL))
     g_ptr_array_add (names, (gpointer) name);
-  g_ptr_array_sort (names, compare_names);
+  g_ptr_array_sort (names, cluster_text_order);
   for (guint i = 0; i < names->len; i++)
     {
       g_autoptr(GVariant) value = g_variant_lookup_value (values, names->pdata[i], NULL);

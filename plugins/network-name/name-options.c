@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-text-order.h"
 #include "name-options.h"
 
 /* RFC 1035 */
@@ -143,13 +144,6 @@ take_name (NameOptions  *options,
   return TRUE;
 }
 
-static int
-compare (gconstpointer a,
-         gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
-}
-
 static gboolean
 take_addresses (NameOptions  *options,
                 GVariant     *properties,
@@ -174,7 +168,7 @@ take_addresses (NameOptions  *options,
     }
   if (addresses->len == 0)
     return fail (wrong, "Addresses", error, _("Addresses is empty; set it to the virtual IP addresses that the name should resolve to"));
-  g_ptr_array_sort (addresses, compare);
+  g_ptr_array_sort (addresses, cluster_text_order);
   g_ptr_array_add (addresses, NULL);
   options->addresses = (char **) g_ptr_array_free (g_steal_pointer (&addresses), FALSE);
   return TRUE;

@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cluster-run.h"
+#include "cluster-text-order.h"
 #include "name-query.h"
 
 /* Columns of a record as dig(1) prints it: name, TTL, class, type, data */
@@ -130,13 +131,6 @@ check_answers (const NameOptions  *options,
   return FALSE;
 }
 
-static int
-compare (gconstpointer a,
-         gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
-}
-
 /**
  * name_query_addresses:
  * @options: properties of a resource that is published in DNS
@@ -162,7 +156,7 @@ name_query_addresses (const NameOptions  *options,
     return NULL;
   collect (output, "A", addresses);
   collect (output, "AAAA", addresses);
-  g_ptr_array_sort (addresses, compare);
+  g_ptr_array_sort (addresses, cluster_text_order);
   g_ptr_array_add (addresses, NULL);
   return (char **) g_ptr_array_free (g_steal_pointer (&addresses), FALSE);
 }

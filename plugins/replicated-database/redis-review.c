@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-text-order.h"
 #include "redis-driver.h"
 #include "redis-review.h"
 #include "redis-server.h"
@@ -140,19 +141,13 @@ apply_changes (RedisServer *self, const char *old_text, GString *loaded, GString
     }
 }
 
-static int
-compare_words (gconstpointer a, gconstpointer b)
-{
-  return strcmp (*(char *const *) a, *(char *const *) b);
-}
-
 /* Each process lists the commands of a user in another order, and the rule "reset" adds the flag sanitize-payload. */
 static void
 append_user (GString *rules, const char *line)
 {
   g_auto (GStrv) words = g_strsplit_set (line, " ()", -1);
 
-  qsort (words, g_strv_length (words), sizeof *words, compare_words);
+  qsort (words, g_strv_length (words), sizeof *words, cluster_text_order);
   for (guint i = 0; words[i] != NULL; i++)
     if (!g_str_equal (words[i], "sanitize-payload"))
       g_string_append_printf (rules, "%s ", words[i]);

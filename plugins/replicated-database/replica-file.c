@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "cluster-text-order.h"
 #include "replica-file.h"
 
 #define FILE_SIZE_MAX (16 << 20)
@@ -75,12 +76,6 @@ is_empty (int fd)
   g_autoptr (GDir) entries = g_dir_open (path, 0, NULL);
 
   return entries != NULL && g_dir_read_name (entries) == NULL;
-}
-
-static int
-compare_names (gconstpointer a, gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
 }
 
 char *
@@ -216,7 +211,7 @@ replica_file_list (const char *directory, const char *pattern)
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
     if (g_regex_match (regex, name, 0, NULL))
       g_ptr_array_add (names, g_strdup (name));
-  g_ptr_array_sort (names, compare_names);
+  g_ptr_array_sort (names, cluster_text_order);
   return names;
 }
 

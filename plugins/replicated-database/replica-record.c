@@ -4,17 +4,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cluster-text-order.h"
 #include "replica-migrate.h"
 #include "replica-record.h"
 
 /* An attribute has at most 1024 bytes. With long node names, the oldest branches are left out. */
 #define BRANCHES_END 970
-
-static int
-compare_names (gconstpointer a, gconstpointer b)
-{
-  return strcmp (*(const char *const *) a, *(const char *const *) b);
-}
 
 void
 replica_rule_set (ReplicaRule *rule, const char *const *nodes, guint copies)
@@ -24,7 +19,7 @@ replica_rule_set (ReplicaRule *rule, const char *const *nodes, guint copies)
   for (guint i = 0; nodes != NULL && nodes[i] != NULL; i++)
     if (!g_ptr_array_find_with_equal_func (sorted, nodes[i], g_str_equal, NULL))
       g_ptr_array_add (sorted, g_strdup (nodes[i]));
-  g_ptr_array_sort (sorted, compare_names);
+  g_ptr_array_sort (sorted, cluster_text_order);
   g_ptr_array_add (sorted, NULL);
   g_strfreev (rule->nodes);
   rule->nodes = (char **) g_ptr_array_free (sorted, FALSE);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "cluster-resource-private.h"
+#include "cluster-text-order.h"
 #include "site-network.h"
 
 /* The unicast ranges that the internet does not route. Source: IANA's registries of special-purpose addresses. */
@@ -38,19 +39,13 @@ add_address (GPtrArray *list, GInetAddress *address)
   add_once (list, text);
 }
 
-static int
-compare_texts (const void *a, const void *b)
-{
-  return strcmp (*(char *const *) a, *(char *const *) b);
-}
-
 static char **
 dup_own_addresses (ClusterResource *resource)
 {
   char **addresses = cluster_resource_dup_node_addresses (resource, cluster_resource_get_node_name (resource));
 
   /* The order changes when a network fails. */
-  qsort (addresses, g_strv_length (addresses), sizeof *addresses, compare_texts);
+  qsort (addresses, g_strv_length (addresses), sizeof *addresses, cluster_text_order);
   return addresses;
 }
 
@@ -208,7 +203,7 @@ site_network_list_subnets (ClusterResource *resource)
     }
   for (guint i = 0; count == 0 && own[i] != NULL; i++)
     add_subnet (list, own[i], 0);
-  g_ptr_array_sort (list, compare_texts);
+  g_ptr_array_sort (list, cluster_text_order);
   return finish (list);
 }
 

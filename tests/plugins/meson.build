@@ -33,13 +33,13 @@ test('share-definition', executable('test-share-definition', 'test-share-definit
 
 test('site-confinement', executable('test-site-confinement', 'test-site-confinement.c',
   files('../../plugins/replicated-database/site-network.c', '../../plugins/replicated-database/site-notes.c', '../../plugins/replicated-database/site-sandbox.c'),
-  include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [cluster_resource_dep, check_dep]),
+  include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [cluster_resource_dep, cluster_text_dep, check_dep]),
   suite: 'plugins', env: test_env)
 
 test('postgresql-files', executable('test-postgresql-files', 'test-postgresql-files.c',
   files('../../plugins/replicated-database/postgresql-bundle.c', '../../plugins/replicated-database/postgresql-files.c',
     '../../plugins/replicated-database/postgresql-rules.c', '../../plugins/replicated-database/replica-file.c', '../../plugins/replicated-database/site-file.c'),
-  include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [cluster_node_lines_dep, cluster_resource_dep, check_dep]),
+  include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [cluster_node_lines_dep, cluster_resource_dep, cluster_text_dep, check_dep]),
   suite: 'plugins', env: test_env)
 
 foreach module : modules
@@ -179,7 +179,7 @@ test('file-server', executable('test-file-server', 'test-file-server.c', files('
   dependencies: [module_host_dep, cluster_mount_dep, cluster_reach_dep]), suite: 'plugins', env: test_env)
 
 election_test = executable('test-replica-election', 'test-replica-election.c', replica_election_sources,
-  include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep])
+  include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [cluster_text_dep, check_dep])
 test('replica-election', election_test, suite: 'plugins', env: test_env, timeout: 120)
 test('replica-relay', executable('test-replica-relay', 'test-replica-relay.c', files('../../plugins/replicated-database/replica-relay.c'),
   include_directories: [root_inc, include_directories('../../plugins/replicated-database', '../../lib/resource')], dependencies: [gio_dep, check_dep]),

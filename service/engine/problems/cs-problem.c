@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-text-order.h"
 #include "cs-dictionary.h"
 #include "cs-event.h"
 #include "cs-model.h"
@@ -161,12 +162,6 @@ static const char *const summaries[CS_N_PROBLEM_KINDS] = {
 };
 /* clang-format on */
 
-static int
-compare_names (gconstpointer first, gconstpointer second)
-{
-  return strcmp (*(const char *const *) first, *(const char *const *) second);
-}
-
 static char *
 describe_members (const GPtrArray *members)
 {
@@ -273,7 +268,7 @@ cs_problem_new_common (CsModel *model, const GPtrArray *members)
       self->rank = i == 0 ? member->rank : MAX (self->rank, member->rank);
       g_ptr_array_add (self->nodes, g_strdup (member->node));
     }
-  g_ptr_array_sort (self->nodes, compare_names);
+  g_ptr_array_sort (self->nodes, cluster_text_order);
   for (guint i = 0; i < first->remedies->len; i++)
     g_ptr_array_add (self->remedies, g_variant_ref (first->remedies->pdata[i]));
   nodes = cs_problem_quote_nodes (self);

@@ -78,17 +78,6 @@ cs_configuration_review_new (const char *key_file)
   return self;
 }
 
-void
-cs_configuration_review_free (CsConfigurationReview *self)
-{
-  g_free (self->key_file);
-  g_mutex_clear (&self->lock);
-  g_hash_table_unref (self->recent);
-  g_hash_table_unref (self->older);
-  g_hash_table_unref (self->loads);
-  g_free (self);
-}
-
 /* The resource @id has come online, or is no longer. */
 void
 cs_configuration_review_note_state (CsConfigurationReview *self, const char *id, gboolean is_online)

@@ -9,7 +9,6 @@ G_BEGIN_DECLS
 typedef struct _CsConfigurationReview CsConfigurationReview;
 
 CsConfigurationReview *cs_configuration_review_new (const char *key_file);
-void cs_configuration_review_free (CsConfigurationReview *self);
 void cs_configuration_review_note_state (CsConfigurationReview *self, const char *id, gboolean is_online);
 void
 cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id, gint64 began_us, const GError *error);
