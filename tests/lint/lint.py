@@ -6,7 +6,10 @@ C gets clang-format and clang-tidy, shell scripts get shellcheck, and Python get
 also gets mypy. Run it in the root of the source tree. The exit code is 77 if the git history is not available.
 """
 import argparse
+import functools
+import hashlib
 import json
+import os
 import re
 import shlex
 import subprocess
@@ -23,6 +26,8 @@ TOOLS_IN_TESTS = ("tests/lint/lint.py", "tests/runner/list-targets.py", "tests/r
 SKIPPED = 77
 # Headers that make clang-tidy faster.
 TIDY_INCLUDES = Path(__file__).resolve().parent / "include"
+# An empty file for each run of clang-tidy that has passed, named after the digest of its inputs.
+PASSES = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "cluster-server/lint")
 
 
 def git(*arguments: str) -> list[str]:
@@ -98,6 +103,49 @@ def lint_commands(build: Path, files: list[str], fix: bool) -> Iterator[list[str
                f"--cache-dir={build / 'mypy-cache'}", *typed]
 
 
+@functools.cache
+def read_source(path: Path) -> tuple[bytes, list[str]]:
+    """Returns its digest, and the names of the files that it may include."""
+    content = path.read_bytes()
+    return (hashlib.sha256(content).digest(),
+            [Path(name.decode()).name for name in re.findall(rb'(?m)^\s*#\s*include\s*["<]([^">]+)', content)])
+
+
+@functools.cache
+def index_sources(build: Path) -> dict[str, list[Path]]:
+    index: dict[str, list[Path]] = {}
+    for path in [*map(Path, git("ls-files", "--cached", "--others", "--exclude-standard")), *build.rglob("*.h")]:
+        if path.is_file():
+            index.setdefault(path.name, []).append(path)
+    return index
+
+
+def digest_tidy_inputs(build: Path, command: list[str]) -> str:
+    """It covers every file in the tree that has the name of an include. The package list stands for the system."""
+    _, _, header_filter, source, *flags = command
+    digest = hashlib.sha256(" ".join([source, *flags]).replace(str(Path.cwd()), "").encode())
+    index = index_sources(build)
+    names = [Path(source).name, ".clang-tidy", *(path.name for path in sorted(TIDY_INCLUDES.rglob("*.h")))]
+    for name in names:
+        digest.update(f"{name} {re.escape(name) in header_filter}".encode())
+        for file_digest, includes in sorted(dict(map(read_source, index.get(name, []))).items()):
+            digest.update(file_digest)
+            names += [included for included in dict.fromkeys(includes) if included not in names]
+    digest.update(read_source(Path("/var/lib/dpkg/status"))[0])
+    return digest.hexdigest()
+
+
+def run_unless_passed(build: Path, command: list[str]) -> bool:
+    if not command[0].startswith("clang-tidy"):
+        return run(command)
+    stamp = PASSES / digest_tidy_inputs(build, command)
+    if not stamp.exists() and not run(command):
+        return False
+    PASSES.mkdir(parents=True, exist_ok=True)
+    stamp.touch()
+    return True
+
+
 def run(command: list[str]) -> bool:
     result = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     if result.returncode != 0:
@@ -128,7 +176,8 @@ def main() -> int:
     files = sources[part - 1::parts] + [name for name in files
                                         if name not in sources and (part == 1 or name.endswith(".h"))]
 
-    failures = [command for command in lint_commands(options.build, files, options.fix) if not run(command)]
+    failures = [command for command in lint_commands(options.build, files, options.fix)
+                if not run_unless_passed(options.build, command)]
     print(f"{len(files)} new files, {len(failures)} checks failed")
     return 1 if failures else 0
 

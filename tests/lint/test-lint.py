@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Runs lint.py on a small repository whose old files break every rule."""
 import json
+import os
 import pathlib
 import re
 import shutil
@@ -60,7 +61,8 @@ class Lint(unittest.TestCase):
 
     def lint(self):
         return subprocess.run([sys.executable, HERE / "lint.py", "--base=release"], cwd=self.root, text=True,
-                              capture_output=True, check=False)
+                              capture_output=True, check=False,
+                              env=os.environ | {"XDG_CACHE_HOME": str(self.root / "build")})
 
     def test_each_linter_checks_new_files(self):
         for name, (text, _) in BAD_FILES.items():
@@ -76,6 +78,15 @@ class Lint(unittest.TestCase):
         self.write("cleanup.c", CLEANUP + TIDY_ERROR)
         findings = re.findall(r"error: .*\[([a-z-]+)", self.lint().stdout)
         self.assertEqual(findings, ["bugprone-infinite-loop"])
+
+    def test_a_pass_holds_only_while_the_headers_stay(self):
+        self.write("outer.h", '#include "inner.h"\n')
+        self.write("inner.h", "#define STEP i++\n")
+        self.write("loop.c", '#include "outer.h"\n\n' + TIDY_ERROR.replace("a++", "STEP"))
+        self.assertEqual(self.lint().stdout, "3 new files, 0 checks failed\n")
+        self.write("inner.h", "#define STEP a++\n")
+        for _ in range(2):
+            self.assertIn("bugprone-infinite-loop", self.lint().stdout)
 
     def test_old_files_and_the_types_of_tests_are_exempt(self):
         self.git("mv", "old", "moved")

@@ -66,5 +66,6 @@ build_in ()
   archive_sources | tar --extract --directory="$1/src" --touch
   in_root "$1" apt-get --yes --quiet --no-install-recommends build-dep /src >"$1.log" 2>&1 \
     || { tail -n 30 "$1.log"; wrong "cannot install the build dependencies"; }
+  install_in "$1" ccache
   in_root "$1" bash -ec ". /src/tests/package/packages.sh; build_quickly /src /packages ${2:-}"
 }

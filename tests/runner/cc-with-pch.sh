@@ -9,6 +9,8 @@
 #
 # Every file then sees those headers whether it includes them or not. A missing #include is found by clang-tidy in
 # new files, and by ./dev package and the long tests in all files.
+#
+# ccache keeps the objects, so that another clone or another build of the packages compiles only what differs.
 
 # Leave linking, meson's checks and the introspection scanner alone.
 [[ " $* " == *" -MD "* && " $* " == *"/glib-2.0 "* ]] || exec "$@"
@@ -22,13 +24,14 @@ for argument in "${@:2}"; do
     -I*/libadwaita-1) header=adwaita.h ;;
   esac
   case $argument in
+    -f*-prefix-map=*) ;;
     -I/*) includes+=("$argument") ;;
     -D* | -O* | -f* | -g* | -m* | -std=* | -pthread | -Wwrite-strings) options+=("$argument") ;;
   esac
 done
 
 key=$(cksum <<<"$1 $header ${options[*]}")
-pch=$PWD/pch/${key%% *}.h
+pch=pch/${key%% *}.h
 
 # Installing any package may have changed the headers.
 is_current () { [ "$pch.gch" -nt /var/lib/dpkg/status ]; }
@@ -39,7 +42,10 @@ if ! is_current; then
     flock 9
     is_current && exit
     [ -e "$pch" ] || echo "#include <$header>" >"$pch"
+    # No two precompiled headers are alike, so ccache compares this sum instead.
+    { "$1" --version; "$1" "${options[@]}" "${includes[@]}" -E -dD -P -x c "$pch"; } | sha256sum >"$pch.gch.sum"
     "$1" "${options[@]}" "${includes[@]}" -x c-header "$pch" -o "$pch.new" && mv "$pch.new" "$pch.gch"
   ) 9>"$pch.lock" || exit
 fi
-exec "$@" -include "$pch"
+export CCACHE_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/cluster-server/ccache CCACHE_SLOPPINESS=pch_defines,time_macros
+CCACHE_DEPEND=1 CCACHE_PCH_EXTSUM=1 CCACHE_COMPILERCHECK=none CCACHE_NOHASHDIR=1 exec ccache "$@" -include "$pch"
