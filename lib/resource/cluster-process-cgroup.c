@@ -367,6 +367,15 @@ cluster_process_cgroup_list (const char *resource_id)
   return pids;
 }
 
+static gboolean
+matches_any (const char *const *patterns,
+             const char        *name)
+{
+  while (*patterns != NULL && !g_pattern_match_simple (*patterns, name))
+    patterns++;
+  return *patterns != NULL;
+}
+
 static void
 walk_slice (const char        *directory,
             const char *const *names,
@@ -380,7 +389,7 @@ walk_slice (const char        *directory,
       g_autofree char *path = g_build_filename (directory, name, NULL);
 
       /* systemd puts an underscore before a name that could be a controller's file. */
-      if (g_strv_contains (names, name + (*name == '_' ? 1 : 0)))
+      if (matches_any (names, name + (*name == '_' ? 1 : 0)))
         walk (path, 0, pids, FALSE);
       else if (g_str_has_suffix (name, ".slice"))
         walk_slice (path, names, pids);

@@ -16,10 +16,10 @@ static GHashTable *units;
 static GMutex units_lock;
 
 static void
-signal_all (const GArray *pids, int signal_number)
+signal_one (pid_t pid, int signal_number, GHashTable *signaled)
 {
-  for (guint i = 0; i < pids->len; i++)
-    kill (g_array_index (pids, pid_t, i), signal_number);
+  if (kill (pid, signal_number) == 0 && signaled != NULL)
+    g_hash_table_add (signaled, GINT_TO_POINTER (pid));
 }
 
 static char **
@@ -60,7 +60,8 @@ is_container_on (const GPtrArray *mounts, const GPtrArray *host, const char *con
   return FALSE;
 }
 
-/* Makes the systemd units with these @names (nullable) the servers of @resource, in place of earlier ones. */
+/* Makes the systemd units with these @names (nullable) the servers of @resource, in place of earlier ones. A name may
+ * have the wildcard `*`. */
 void
 cluster_process_set_units (ClusterResource *resource, const char *const *names)
 {
@@ -74,9 +75,10 @@ cluster_process_set_units (ClusterResource *resource, const char *const *names)
     g_hash_table_remove (units, cluster_resource_get_id (resource));
 }
 
-/* Signals the process tree of @resource and its units. */
+/* Signals the process tree of @resource and its units. The IDs of the units' processes join the set @signaled
+ * (nullable). */
 void
-cluster_process_signal_servers (ClusterResource *resource, int signal_number)
+cluster_process_signal_servers (ClusterResource *resource, int signal_number, GHashTable *signaled)
 {
   g_auto (GStrv) names = dup_units (resource);
 
@@ -86,14 +88,14 @@ cluster_process_signal_servers (ClusterResource *resource, int signal_number)
       g_autoptr (GArray) pids = names != NULL ? cluster_process_cgroup_list_units ((const char *const *) names) : NULL;
 
       cluster_process_tree_signal (resource, signal_number);
-      if (pids != NULL)
-        signal_all (pids, signal_number);
+      for (guint i = 0; pids != NULL && i < pids->len; i++)
+        signal_one (g_array_index (pids, pid_t, i), signal_number, signaled);
     }
 }
 
 /* Signals the containers that have mounted a file system from @paths, whichever engine has started them. */
 void
-cluster_process_signal_containers (const char *const *paths, int signal_number)
+cluster_process_signal_containers (const char *const *paths, int signal_number, GHashTable *signaled)
 {
   g_autoptr (GPtrArray) host = *paths != NULL ? cluster_proc_mounts_read ("/proc/self/mountinfo") : NULL;
   g_autoptr (GDir) processes = host != NULL ? g_dir_open ("/proc", 0, NULL) : NULL;
@@ -115,6 +117,6 @@ cluster_process_signal_containers (const char *const *paths, int signal_number)
             g_hash_table_insert (verdicts, g_strdup (name), GINT_TO_POINTER (is_container_on (mounts, host, paths)));
         }
       if (name != NULL && g_hash_table_lookup (verdicts, name) != NULL)
-        kill ((pid_t) strtol (pid, NULL, 10), signal_number);
+        signal_one ((pid_t) strtol (pid, NULL, 10), signal_number, signaled);
     }
 }

@@ -64,11 +64,19 @@ choose_method (ClusterResource *resource, GPtrArray *family, const ServiceLimit 
 static void
 set_servers (ClusterResource *resource, GPtrArray *family)
 {
-  g_autoptr (GPtrArray) names = g_ptr_array_new_null_terminated (family->len, NULL, TRUE);
+  g_autoptr (GPtrArray) names = g_ptr_array_new_null_terminated (family->len, g_free, TRUE);
 
   for (guint i = 0; i < family->len; i++)
-    if (i == 0 || !service_claim_covers (resource, family->pdata[i]))
-      g_ptr_array_add (names, ((ServiceMember *) family->pdata[i])->name);
+    {
+      const char *name = ((ServiceMember *) family->pdata[i])->name;
+
+      if (i > 0 && service_claim_covers (resource, family->pdata[i]))
+        continue;
+      g_ptr_array_add (names, g_strdup (name));
+      /* With Accept=yes, each connection gets a unit of its own. */
+      if (g_str_has_suffix (name, ".socket") && strchr (name, '@') == NULL)
+        g_ptr_array_add (names, g_strdup_printf ("%.*s@*.service", (int) (strrchr (name, '.') - name), name));
+    }
   cluster_process_set_units (resource, (const char *const *) names->pdata);
 }
 

@@ -41,6 +41,7 @@ start_container (const char *root, const char *served)
 START_TEST (only_containers_on_the_volume_are_frozen)
 {
   g_autofree char *root = g_dir_make_tmp ("root-XXXXXX", NULL), *served = g_dir_make_tmp ("served-XXXXXX", NULL);
+  g_autoptr (GHashTable) signaled = g_hash_table_new (NULL, NULL);
   pid_t pids[3];
   siginfo_t info;
 
@@ -50,7 +51,8 @@ START_TEST (only_containers_on_the_volume_are_frozen)
   pids[0] = start_container (root, served);
   pids[1] = start_container (root, NULL);
   pids[2] = start_container (NULL, NULL);
-  cluster_process_signal_containers ((const char *[]){ served, NULL }, SIGUSR1);
+  cluster_process_signal_containers ((const char *[]){ served, NULL }, SIGUSR1, signaled);
+  ck_assert (g_hash_table_size (signaled) == 1 && g_hash_table_contains (signaled, GINT_TO_POINTER (pids[0])));
   for (guint i = 0; i < G_N_ELEMENTS (pids); i++)
     {
       if (i > 0)

@@ -354,11 +354,11 @@ START_TEST (a_frozen_tree_handles_no_signal)
   siginfo_t info;
 
   ck_assert (module_host_wait_log (host, "ready", 5000));
-  cluster_process_signal_servers (resource, SIGSTOP);
+  cluster_process_signal_servers (resource, SIGSTOP, NULL);
   ck_assert_int_eq (waitid (P_PID, (id_t) cluster_process_get_pid (process), &info, WSTOPPED), 0);
   cluster_process_signal (process, SIGTERM);
   ck_assert (!cluster_process_wait (process, 100, NULL, NULL));
-  cluster_process_signal_servers (resource, SIGCONT);
+  cluster_process_signal_servers (resource, SIGCONT, NULL);
   ck_assert (cluster_process_wait (process, 5000, NULL, NULL));
 }
 END_TEST

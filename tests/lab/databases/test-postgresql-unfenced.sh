@@ -142,13 +142,17 @@ within 60 are_up n1 n2 n3
 within 120 is_protected "$primary"
 [ "$(count_freezes)" = "$freezes" ] || wrong "the primary was frozen"
 
-step "clusterd hangs for a moment, and the client keeps its connection"
+step "clusterd hangs for a moment, and the client keeps its connection; the unit continues although its monitor has died"
 pid=$(postmaster_of "$primary")
+ticker=$(ticker_of "$primary")
 # A successor would start a second after the freeze. The node resumes clusterd itself, well before its lease ends.
 on "$primary" cluster group hold db
 # shellcheck disable=SC2016
 on "$primary" timeout 60 sh -ec 'service=$(systemctl show --value -p MainPID clusterd); kill -STOP "$service"
-  until grep -q "^State:.T" "/proc/$1/status"; do sleep 0.1; done; kill -CONT "$service"' - "$pid"
+  monitor=$(pgrep -f "cluster-resource-monito[r] .*generic-service")
+  until grep -q "^State:.T" "/proc/$1/status" && grep -qsw "$2" /run/cluster/frozen-*; do sleep 0.1; done
+  kill -KILL $monitor; kill -CONT "$service"' - "$pid" "$ticker"
+within 60 on "$primary" grep -q '^State:.S' "/proc/$ticker/status"
 await_answers
 within 60 are_up n1 n2 n3
 on "$primary" cluster group release db

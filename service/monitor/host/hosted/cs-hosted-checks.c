@@ -255,7 +255,7 @@ follow_changes (CsHosted *self, gint64 now)
   guint restart_count = cluster_resource_get_restart_count (self->instance.resource);
   gboolean has_restarted = restart_count != checks->restart_count && restart_count % 2 == 0;
   gboolean is_paused = self->config.is_maintained || self->migration.is_unsettled || self->migration.deadline != 0
-                       || role == CLUSTER_ROLE_UNKNOWN || restart_count % 2 != 0;
+                       || role == CLUSTER_ROLE_UNKNOWN || restart_count % 2 != 0 || self->freeze.is_frozen;
 
   if (has_restarted || role != checks->role || is_paused != checks->is_paused)
     FOR_EACH_CHECKER (checks, checker)
