@@ -208,6 +208,22 @@ create_group (VolumeSpace *self, const char *disk, GError **error)
                          error);
 }
 
+/* vgchange fails if it has nothing to change. */
+static gboolean
+enable_autoactivation (const char *group, GError **error)
+{
+  g_autoptr (GPtrArray) rows = volume_lvm_report ("vgs", "vg_name,autoactivation", error);
+
+  for (guint i = 0; rows != NULL && i < rows->len; i++)
+    {
+      char **row = rows->pdata[i];
+
+      if (g_str_equal (row[0], group) && g_str_equal (row[1], "1"))
+        return TRUE;
+    }
+  return rows != NULL && volume_lvm_run (CLUSTER_ARGV ("vgchange", "--setautoactivation=y", group), error);
+}
+
 void
 volume_space_clear (VolumeSpace *self)
 {
@@ -313,7 +329,7 @@ volume_space_move (ClusterResource *resource, const char *disk, GError **error)
   if (self.file.used > 0)
     return volume_lvm_run (CLUSTER_ARGV ("pvmove", "--atomic", "--background", "--interval=5", self.file.device),
                            error);
-  if (!volume_lvm_run (CLUSTER_ARGV ("vgchange", "--setautoactivation=y", self.group), error)
+  if (!enable_autoactivation (self.group, error)
       || !volume_lvm_run (CLUSTER_ARGV ("vgreduce", self.group, self.file.device), error)
       || !volume_pool_file_remove (VOLUME_POOL_FILE, self.file.device, error))
     return FALSE;
