@@ -19,8 +19,7 @@ START_TEST (a_standby_takes_no_writes)
   volume_files_tend_standby (&site);
   ck_assert (!is_degraded (""));
   SH ("touch /mnt/a/maildrop/2 && ! echo mail >/mnt/a/maildrop/2 2>/dev/null");
-  PASSES (volume_locks_admit_installer (getpid (), &error));
-  SH ("%s", refuses);
+  SH ("find /mnt/a/maildrop -mindepth 1 -delete && ! echo mail >/mnt/a/maildrop/2 2>/dev/null");
   restart ();
   SH ("grep -qx mail /mnt/a/maildrop/1 && echo more >/mnt/a/maildrop/2");
   /* As after a hand-back */
@@ -36,22 +35,24 @@ START_TEST (only_a_running_installer_may_write)
   GPid installer;
 
   /* It runs each line that it gets in a child, and returns the exit code. */
-  SH ("ln -s /mnt/a /var/lib/app && rm -f /run/script /run/result && mkfifo /run/script /run/result");
+  SH ("rm -f /run/script /run/result && mkfifo /run/script /run/result");
   installer =
     start ("echo; exec 3<>/run/script; while read -r line <&3; do sh -c \"$line\"; echo $? >/run/result; done");
-  directories[0] = "/var/lib/app";
   take_over ();
   PASSES (volume_files_unmount (&site, FALSE, &error));
   for (int i = 0; i < 2; i++)
     {
       PASSES (volume_locks_admit_installer (installer, &error));
+      /* A second dpkg, which fails on the lock of the first */
+      PASSES (volume_locks_admit_installer (getpid (), &error));
+      PASSES (volume_locks_dismiss_installer (getpid (), &error));
       volume_files_tend_standby (&site);
       SH ("echo 'mkdir -p /mnt/a/in && echo flag >/mnt/a/flag && echo flag >/mnt/a/in/flag && chown -R 1 /mnt/a'"
           " >/run/script && grep -qx 0 /run/result");
       SH ("for file in flag in/flag new in/new; do ! (echo other >/mnt/a/$file) 2>/dev/null || exit; done");
       SH ("grep -qx flag /mnt/a/flag && grep -qx flag /mnt/a/in/flag && [ ! -s /mnt/a/new -a ! -s /mnt/a/in/new ]");
       if (i == 0)
-        PASSES (volume_locks_admit_installer (0, &error));
+        PASSES (volume_locks_dismiss_installer (installer, &error));
       else
         {
           kill (installer, SIGKILL);
@@ -60,7 +61,6 @@ START_TEST (only_a_running_installer_may_write)
         }
       SH ("! (echo late >>/mnt/a/in/flag || touch /mnt/a/in/late) 2>/dev/null");
     }
-  SH ("rm /var/lib/app");
 }
 END_TEST
 

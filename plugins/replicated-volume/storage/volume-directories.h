@@ -5,7 +5,7 @@
 
 G_BEGIN_DECLS
 
-/* The source of the one mount that a standby may have below a directory; see volume-locks.c. */
+/* The source of the only mounts that a standby may have below a directory; see volume-locks.c. */
 #define VOLUME_MAILDROP_SOURCE "cluster-standby"
 
 /* An entry of the property Directories */

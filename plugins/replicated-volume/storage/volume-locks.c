@@ -121,50 +121,52 @@ has_note (int fd)
   return faccessat (fd, VOLUME_ORIGINALS_NOTE, F_OK, AT_SYMLINK_NOFOLLOW) == 0;
 }
 
-/* Packages keep their files in these trees, and their scripts fail if they cannot write there. */
-static gboolean
-is_open_to_installer (const char *directory)
+/* Returns the running installer, or 0. */
+static int
+get_installer (void)
 {
   g_autofree char *text = NULL;
   int pid = g_file_get_contents (INSTALLER, &text, NULL, NULL) ? (int) g_ascii_strtoll (text, NULL, 10) : 0;
 
-  return pid > 0 && kill (pid, 0) == 0 && g_regex_match_simple ("^/(etc|opt|usr|var)/", directory, 0, 0);
+  return pid > 0 && kill (pid, 0) == 0 ? pid : 0;
 }
 
-/* Postfix's sendmail waits forever for a queue in which it cannot create a file, but gives up if the queue is full. */
+/* Postfix's sendmail waits forever for a queue in which it cannot create a file, but gives up if the queue is full. The
+ * filler is outside the queue, where postsuper cannot delete it. */
 static gboolean
 fill_maildrop (int fd, dev_t device)
 {
   g_autofree char *path = g_strdup_printf ("/proc/self/fd/%d/maildrop", fd);
-  g_autofree char *filler = g_build_filename (path, "." VOLUME_MAILDROP_SOURCE, NULL);
+  g_autofree char *filler = g_build_filename (path, "filler", NULL), *queue = g_build_filename (path, "queue", NULL);
   struct stat info;
 
   if (lstat (path, &info) != 0 || !S_ISDIR (info.st_mode) || info.st_dev != device)
     return TRUE;
-  return mount (VOLUME_MAILDROP_SOURCE, path, "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, "nr_blocks=1,mode=1730") == 0
-         && chown (path, info.st_uid, info.st_gid) == 0
-         && g_file_set_contents_full (filler, "\n", 1, G_FILE_SET_CONTENTS_NONE, 0600, NULL);
+  return mount (VOLUME_MAILDROP_SOURCE, path, "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, "nr_blocks=1,mode=700") == 0
+         && g_file_set_contents_full (filler, "\n", 1, G_FILE_SET_CONTENTS_NONE, 0600, NULL) && mkdir (queue, 0) == 0
+         && chown (queue, info.st_uid, info.st_gid) == 0 && chmod (queue, 01730) == 0
+         && mount (queue, path, NULL, MS_BIND, NULL) == 0;
 }
 
 /* Only the call that admits the @installer unlocks anything. */
 static gboolean
-renew (int fd, dev_t device, const char *directory, int installer)
+renew (int fd, dev_t device, int installer)
 {
-  if (!is_open_to_installer (directory))
+  if (get_installer () == 0)
     return is_flagged (fd) || set_flags (fd, device, TRUE);
   return installer == 0 || (volume_installer_guard (installer, fd) && set_flags (fd, device, FALSE));
 }
 
 /* The directory is opened first, so a volume that is mounted meanwhile cannot get the flags. */
 static gboolean
-apply (const char *directory, const char *path, int installer, GError **error)
+apply (const char *path, int installer, GError **error)
 {
   AUTO_FD fd = open (path, OPEN_ENTRY);
   struct stat info;
 
   if (fd < 0 || is_covered (path) || !has_note (fd))
     return TRUE;
-  return (fstat (fd, &info) == 0 && renew (fd, info.st_dev, directory, installer) && fill_maildrop (fd, info.st_dev))
+  return (fstat (fd, &info) == 0 && renew (fd, info.st_dev, installer) && fill_maildrop (fd, info.st_dev))
          || volume_fail_on_path (error, path);
 }
 
@@ -215,7 +217,7 @@ tend (const char *const *directories, gboolean keeps_all, int installer, GError 
       if (directory == NULL || !g_file_get_contents (file, &path, NULL, NULL))
         continue;
       if (keeps_all || volume_directories_overlap (directories, directory))
-        is_done &= apply (directory, path, installer, is_done ? error : NULL);
+        is_done &= apply (path, installer, is_done ? error : NULL);
       else
         is_done &= release (file, path, is_done ? error : NULL);
     }
@@ -241,22 +243,39 @@ enter (const char *directory, const char *path, GError **error)
                                    error);
 }
 
+/* dpkg calls its hooks before it takes its lock, so a second dpkg must not disturb the first. */
+static gboolean
+change_installer (int from, int to, GError **error)
+{
+  g_autofree char *text = g_strdup_printf ("%d", to);
+  AUTO_FD mutex = take_mutex (error);
+  int present = get_installer ();
+
+  if (mutex < 0 || (present != 0 && present != from))
+    return mutex >= 0;
+  return g_file_set_contents (INSTALLER, text, -1, error) && tend (NULL, TRUE, to, error);
+}
+
 gboolean
 volume_locks_add (const char *directory, const char *path, GError **error)
 {
   AUTO_FD mutex = take_mutex (error);
 
-  return mutex >= 0 && enter (directory, path, error) && apply (directory, path, 0, error);
+  return mutex >= 0 && enter (directory, path, error) && apply (path, 0, error);
 }
 
 void
 volume_locks_prepare_mount (const char *path)
 {
   g_autofree char *maildrop = g_build_filename (path, "maildrop", NULL);
-  g_autoptr (MountEntry) entry = mount_table_find_target (maildrop);
 
-  if (entry != NULL && g_strcmp0 (entry->source, VOLUME_MAILDROP_SOURCE) == 0)
-    umount2 (maildrop, MNT_DETACH | UMOUNT_NOFOLLOW);
+  for (int i = 0; i < 2; i++)
+    {
+      g_autoptr (MountEntry) entry = mount_table_find_target (maildrop);
+
+      if (entry != NULL && g_strcmp0 (entry->source, VOLUME_MAILDROP_SOURCE) == 0)
+        umount2 (maildrop, MNT_DETACH | UMOUNT_NOFOLLOW);
+    }
 }
 
 gboolean
@@ -270,8 +289,11 @@ volume_locks_keep (const char *const *directories, GError **error)
 gboolean
 volume_locks_admit_installer (int pid, GError **error)
 {
-  g_autofree char *text = g_strdup_printf ("%d", pid);
-  AUTO_FD mutex = take_mutex (error);
+  return change_installer (0, pid, error);
+}
 
-  return mutex >= 0 && g_file_set_contents (INSTALLER, text, -1, error) && tend (NULL, TRUE, pid, error);
+gboolean
+volume_locks_dismiss_installer (int pid, GError **error)
+{
+  return change_installer (pid, 0, error);
 }

@@ -14,7 +14,8 @@ gboolean volume_locks_add (const char *directory, const char *path, GError **err
 void volume_locks_prepare_mount (const char *path);
 /* Renews the locks that @directories (nullable) still need, and removes all others, also below a mounted volume. */
 gboolean volume_locks_keep (const char *const *directories, GError **error);
-/* Lifts the locks that packages may need, for the process @pid and its descendants. 0 restores them. */
+/* Lifts the locks for the process @pid and its descendants, unless another installer runs. */
 gboolean volume_locks_admit_installer (int pid, GError **error);
+gboolean volume_locks_dismiss_installer (int pid, GError **error);
 
 G_END_DECLS
