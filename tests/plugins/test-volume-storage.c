@@ -119,9 +119,18 @@ START_TEST (a_directory_is_added_where_the_service_ran)
   directories[1] = "/mnt/b";
   volume_files_tend_standby (&site);
   SH ("cd /mnt; [ ! -e a/file -a -e b/file ] && grep -qx stale a.before-cluster/file");
+  for (int i = 0; i < 2; i++)
+    {
+      restart ();
+      ck_assert (is_degraded ("the files of '/mnt/b' are on"));
+      SH ("grep -qx old /mnt/a/file && ! mountpoint -q /mnt/b");
+    }
+  /* Each directory has its own source. */
+  SH ("mkdir /mnt/c && echo later >/mnt/c/file");
+  directories[2] = "/mnt/c";
   restart ();
-  ck_assert (is_degraded ("has moved since"));
-  SH ("grep -qx old /mnt/a/file && ! mountpoint -q /mnt/b");
+  SH ("grep -qx later /mnt/c/file && mountpoint -q /mnt/c && ! mountpoint -q /mnt/b");
+  site.resource->node_name[0]--;
   restart ();
   ck_assert (!is_degraded (""));
   SH ("grep -qx added /mnt/b/file && mountpoint -q /mnt/b");

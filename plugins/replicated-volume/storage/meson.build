@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 volume_storage_dep = declare_dependency(
-  link_with: static_library('volume-storage', 'volume-accounts.c', 'volume-directories.c', 'volume-disk.c', 'volume-files.c', 'volume-hand-back.c',
+  link_with: static_library('volume-storage', 'volume-accounts.c', 'volume-additions.c', 'volume-directories.c', 'volume-disk.c', 'volume-files.c', 'volume-hand-back.c',
     'volume-import.c', 'volume-installer.c', 'volume-locks.c', 'volume-lvm.c', 'volume-originals.c', 'volume-pool.c', 'volume-port.c', 'volume-preflight.c', 'volume-root.c', 'volume-subnet.c',
     'volume-survey.c', 'volume-tool.c', 'volume-users.c',
     'volume-pool-file.c', 'volume-space.c',

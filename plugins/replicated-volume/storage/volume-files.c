@@ -14,6 +14,7 @@
 #include "cluster-run.h"
 #include "cluster-shell.h"
 #include "mount-durability.h"
+#include "volume-additions.h"
 #include "volume-directories.h"
 #include "volume-files.h"
 #include "volume-import.h"
@@ -55,17 +56,6 @@ remove_guards (const VolumeSite *site)
     }
 }
 
-/* @path need not exist. */
-static gboolean
-is_on_volume (const VolumeSite *site, const char *path)
-{
-  g_autofree char *parent = g_path_get_dirname (path);
-  struct stat info;
-
-  return stat (path, &info) == 0 ? info.st_dev == volume_root_get_device (site)
-                                 : !g_str_equal (parent, path) && is_on_volume (site, parent);
-}
-
 /* Moves the node's own files aside, and keeps new ones out. */
 static gboolean
 retire (const VolumeSite *site, const char *directory, const char *path, guint64 serial, GError **error)
@@ -92,7 +82,7 @@ bind_directory (const VolumeSite *site, const char *key, const char *directory, 
 
   if (path == NULL)
     return FALSE;
-  if (is_on_volume (site, path))
+  if (volume_root_contains (site, path))
     return (stat (source, &wanted) == 0 && stat (path, &found) == 0 && wanted.st_ino == found.st_ino)
            || volume_fail (
              error, CLUSTER_ERROR_CONFLICT,
@@ -130,44 +120,6 @@ bind_imported (const VolumeSite *site, GError **error)
   return keys != NULL;
 }
 
-/* Only the node on which the service ran last has the current files of a directory that is not on the volume. */
-static gboolean
-import_added (const VolumeSite *site, gboolean ran_here, GError **error)
-{
-  g_autoptr (GPtrArray) added = volume_directories_resolve (site->directories, error);
-
-  if (added == NULL)
-    return FALSE;
-  for (guint i = added->len; i-- > 0;)
-    if (is_on_volume (site, ((VolumeDirectory *) added->pdata[i])->path))
-      g_ptr_array_remove_index (added, i);
-  if (added->len > 0 && !ran_here)
-    return volume_fail (
-      error, CLUSTER_ERROR_INVALID_STATE,
-      _ ("the group has moved since '%s' was added; restart the group on the node that has the current files"),
-      ((VolumeDirectory *) added->pdata[0])->path);
-  return added->len == 0 || volume_import_add (site, added, error);
-}
-
-/* Overwrites the file in place, which also works on a full file system. */
-static gboolean
-note_node (const VolumeSite *site, gboolean *ran_here, GError **error)
-{
-  const char *node = cluster_resource_get_node_name (site->resource);
-  g_autofree char *file = volume_root_build_path (site, VOLUME_ROOT_LAST_NODE, NULL), *last = NULL;
-  gboolean is_written;
-  int fd;
-
-  *ran_here = g_file_get_contents (file, &last, NULL, NULL) && g_str_equal (last, node);
-  if (*ran_here)
-    return TRUE;
-  fd = open (file, O_WRONLY | O_CREAT | O_DSYNC | O_CLOEXEC, 0600);
-  is_written = (fd >= 0 && write (fd, node, strlen (node) + 1) > 0) || volume_fail_on_path (error, file);
-  if (fd >= 0)
-    close (fd);
-  return is_written;
-}
-
 /* Tells the standby which directories are on the volume. */
 static gboolean
 publish (const VolumeSite *site, GError **error)
@@ -194,12 +146,12 @@ volume_files_mount (const VolumeSite *site, GError **error)
   g_autofree char *root = volume_root_build_path (site, NULL, NULL),
                   *guard = g_strconcat (VOLUME_GUARD_PREFIX, site->id, NULL);
   g_autoptr (GError) problem = NULL;
-  gboolean ran_here = FALSE;
 
   remove_guards (site);
-  if (!volume_root_mount (site, error) || !note_node (site, &ran_here, error) || !bind_imported (site, error))
+  if (!volume_root_mount (site, error) || !bind_imported (site, error)
+      || !volume_additions_import (site, &problem, error))
     return FALSE;
-  if (!import_added (site, ran_here, &problem))
+  if (problem != NULL)
     g_prefix_error (&problem, _ ("a directory is not replicated: "));
   cluster_resource_set_degraded (site->resource, "directories", problem != NULL ? problem->message : NULL, NULL);
   if (!bind_imported (site, error))
@@ -266,7 +218,7 @@ gboolean
 volume_files_check_imported (const VolumeSite *site, GError **error)
 {
   for (guint i = 0; site->directories != NULL && site->directories[i] != NULL; i++)
-    if (!is_on_volume (site, site->directories[i]))
+    if (!volume_root_contains (site, site->directories[i]))
       return volume_fail (error, CLUSTER_ERROR_FAILED,
                           _ ("'%s' is not on the volume; `cluster problems` has the reason"), site->directories[i]);
   return TRUE;

@@ -204,3 +204,13 @@ volume_root_is_shut_down (const char *path)
 {
   return getxattr (path, "trusted.cluster", NULL, 0) < 0 && errno == EIO;
 }
+
+gboolean
+volume_root_contains (const VolumeSite *site, const char *path)
+{
+  g_autofree char *parent = g_path_get_dirname (path);
+  struct stat info;
+
+  return stat (path, &info) == 0 ? info.st_dev == volume_root_get_device (site)
+                                 : !g_str_equal (parent, path) && volume_root_contains (site, parent);
+}

@@ -13,6 +13,7 @@ G_BEGIN_DECLS
 #define VOLUME_ROOT_INCOMING "incoming"
 #define VOLUME_ROOT_STAMPS "stamps"
 #define VOLUME_ROOT_LAST_NODE "last-node"
+#define VOLUME_ROOT_SOURCES "sources"
 #define VOLUME_BYTES_PER_INODE 8192
 /* With the ID, the source of the read-only mount below each directory */
 #define VOLUME_GUARD_PREFIX "cluster-volume-"
@@ -36,5 +37,7 @@ guint64 volume_root_get_serial (const VolumeSite *site);
 GPtrArray *volume_root_list_keys (const VolumeSite *site, GError **error);
 /* Whether the ext4 of @path has been shut down. For the root, this needs no I/O. */
 gboolean volume_root_is_shut_down (const char *path);
+/* Whether @path is on the volume, or would be if it were created. */
+gboolean volume_root_contains (const VolumeSite *site, const char *path);
 
 G_END_DECLS
