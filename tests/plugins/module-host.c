@@ -211,7 +211,8 @@ module_host_new (const char *module,
 {
   static guint n_hosts = 0;
   ModuleHost *host = g_new0 (ModuleHost, 1);
-  g_autofree char *id = g_strdup_printf ("%08x%08x", (guint) getpid (), ++n_hosts);
+  /* It names a cgroup, and tests in two PID namespaces can have the same process ID. */
+  g_autofree char *id = g_strdup_printf ("%08x%08x", (guint) getpid () ^ g_random_int (), ++n_hosts);
   g_autoptr(GError) error = NULL;
 
   host->run_dir = g_dir_make_tmp ("cluster-test-XXXXXX", NULL);
