@@ -367,47 +367,22 @@ cluster_process_cgroup_list (const char *resource_id)
   return pids;
 }
 
-static gboolean
-matches_any (const char *const *patterns,
-             const char        *name)
+/* Adds the processes of the cgroup @directory, and of those below it, to @pids. */
+void
+cluster_process_cgroup_collect (const char *directory,
+                                GArray     *pids)
 {
-  while (*patterns != NULL && !g_pattern_match_simple (*patterns, name))
-    patterns++;
-  return *patterns != NULL;
+  walk (directory, 0, pids, FALSE);
 }
 
-static void
-walk_slice (const char        *directory,
-            const char *const *names,
-            GArray            *pids)
+/* Returns: (nullable): the directory of systemd's root slice */
+char *
+cluster_process_cgroup_dup_root (void)
 {
-  g_autoptr(GDir) folder = g_dir_open (directory, 0, NULL);
-  const char *name;
-
-  while (folder != NULL && (name = g_dir_read_name (folder)) != NULL)
-    {
-      g_autofree char *path = g_build_filename (directory, name, NULL);
-
-      /* systemd puts an underscore before a name that could be a controller's file. */
-      if (matches_any (names, name + (*name == '_' ? 1 : 0)))
-        walk (path, 0, pids, FALSE);
-      else if (g_str_has_suffix (name, ".slice"))
-        walk_slice (path, names, pids);
-    }
-}
-
-/* Returns: (transfer full): the processes of the systemd units with these @names, without asking systemd */
-GArray *
-cluster_process_cgroup_list_units (const char *const *names)
-{
-  GArray *pids = g_array_new (FALSE, FALSE, sizeof (pid_t));
   g_autofree char *init = get_own ()->kind == CLUSTER_PROCESS_CGROUP_V1 ? find_directory (1, ":name=systemd:", "cgroup", "name=systemd")
                                                                         : find_directory (1, "::", "cgroup2", NULL);
-  g_autofree char *root = init != NULL ? g_path_get_dirname (init) : NULL;
 
-  if (root != NULL)
-    walk_slice (root, names, pids);
-  return pids;
+  return init != NULL ? g_path_get_dirname (init) : NULL;
 }
 
 static gboolean

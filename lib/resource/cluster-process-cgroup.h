@@ -27,7 +27,8 @@ int                      cluster_process_cgroup_open     (const char  *resource_
                                                           GError     **error);
 gboolean                 cluster_process_cgroup_exists   (const char  *resource_id);
 GArray                  *cluster_process_cgroup_list     (const char  *resource_id);
-GArray                  *cluster_process_cgroup_list_units (const char *const *names);
+void  cluster_process_cgroup_collect  (const char *directory, GArray *pids);
+char *cluster_process_cgroup_dup_root (void);
 gboolean                 cluster_process_cgroup_kill     (const char  *resource_id);
 gboolean                 cluster_process_cgroup_remove_empty (const char *resource_id);
 void                     cluster_process_cgroup_remove   (const char  *resource_id);

@@ -22,6 +22,32 @@ signal_one (pid_t pid, int signal_number, GHashTable *signaled)
     g_hash_table_add (signaled, GINT_TO_POINTER (pid));
 }
 
+static gboolean
+matches_any (const char *const *patterns, const char *name)
+{
+  while (*patterns != NULL && !g_pattern_match_simple (*patterns, name))
+    patterns++;
+  return *patterns != NULL;
+}
+
+static void
+walk_slice (const char *directory, const char *const *names, GArray *pids)
+{
+  g_autoptr (GDir) folder = g_dir_open (directory, 0, NULL);
+  const char *name;
+
+  while (folder != NULL && (name = g_dir_read_name (folder)) != NULL)
+    {
+      g_autofree char *path = g_build_filename (directory, name, NULL);
+
+      /* systemd puts an underscore before a name that could be a controller's file. */
+      if (matches_any (names, name + (*name == '_' ? 1 : 0)))
+        cluster_process_cgroup_collect (path, pids);
+      else if (g_str_has_suffix (name, ".slice"))
+        walk_slice (path, names, pids);
+    }
+}
+
 static char **
 dup_units (ClusterResource *resource)
 {
@@ -81,14 +107,17 @@ void
 cluster_process_signal_servers (ClusterResource *resource, int signal_number, GHashTable *signaled)
 {
   g_auto (GStrv) names = dup_units (resource);
+  g_autofree char *root = names != NULL ? cluster_process_cgroup_dup_root () : NULL;
 
   /* The second round finds the children that were forked during the first. */
   for (guint round = 0; round < 2; round++)
     {
-      g_autoptr (GArray) pids = names != NULL ? cluster_process_cgroup_list_units ((const char *const *) names) : NULL;
+      g_autoptr (GArray) pids = g_array_new (FALSE, FALSE, sizeof (pid_t));
 
+      if (root != NULL)
+        walk_slice (root, (const char *const *) names, pids);
       cluster_process_tree_signal (resource, signal_number);
-      for (guint i = 0; pids != NULL && i < pids->len; i++)
+      for (guint i = 0; i < pids->len; i++)
         signal_one (g_array_index (pids, pid_t, i), signal_number, signaled);
     }
 }
