@@ -73,7 +73,7 @@ static void
 set_up (void)
 {
   SH (
-    "fsfreeze -u /run/disk 2>/dev/null; umount -qA %s; while umount -qR /mnt 2>/dev/null; do :; done; blkdiscard -f %s 2>/dev/null",
+    "fsfreeze -u /run/disk 2>/dev/null; umount -qA %s; while umount -qR /mnt 2>/dev/null; do :; done; fallocate -pl 32M /run/disk/volume && blockdev --flushbufs %s",
     site.device, site.device);
   SH ("mkfs.ext4 -qF -I 256 %s && mount %s /mnt && mkdir /mnt/a && echo old >/mnt/a/file", fixture.device,
       fixture.device);

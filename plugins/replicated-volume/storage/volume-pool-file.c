@@ -5,8 +5,10 @@
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <glob.h>
+#include <linux/loop.h>
 #include <linux/magic.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
@@ -45,15 +47,31 @@ read_setting (const char *device, const char *name)
 }
 
 static gboolean
-limit_discards (const char *device, const char *bytes, GError **error)
+stop_discards (const char *device, GError **error)
 {
   g_autofree char *path = build_setting_path (device, "queue/discard_max_bytes");
   int fd = open (path, O_WRONLY | O_CLOEXEC);
-  gboolean is_done = (fd >= 0 && write (fd, bytes, strlen (bytes)) > 0) || volume_fail_on_path (error, path);
+  gboolean is_done = (fd >= 0 && write (fd, "0", 1) > 0) || volume_fail_on_path (error, path);
 
   if (fd >= 0)
     close (fd);
   return is_done;
+}
+
+/* Newer kernels keep discards off for the next user of the detached @device, and accept no other value. The kernel
+ * refuses to remove a device that is in use. */
+static void
+renew_device (const char *device)
+{
+  int control = open ("/dev/loop-control", O_RDWR | O_CLOEXEC);
+  guint64 number;
+
+  if (control < 0)
+    return;
+  if (g_ascii_string_to_unsigned (device + strlen ("/dev/loop"), 10, 0, G_MAXINT, &number, NULL)
+      && ioctl (control, LOOP_CTL_REMOVE, (unsigned long) number) >= 0)
+    ioctl (control, LOOP_CTL_ADD, (unsigned long) number);
+  close (control);
 }
 
 /* Through the page cache, writing to the volume would need memory in order to free memory. */
@@ -157,7 +175,7 @@ volume_pool_file_attach (const char *path, char **device, GError **error)
     }
   /* Discards and zeroing would punch holes, which a full file system could not fill again. */
   discards = read_setting (found, "queue/discard_max_bytes");
-  if (!g_str_equal (discards, "0") && !limit_discards (found, "0", error))
+  if (!g_str_equal (discards, "0") && !stop_discards (found, error))
     return FALSE;
   *device = g_steal_pointer (&found);
   return TRUE;
@@ -191,14 +209,13 @@ gboolean
 volume_pool_file_remove (const char *path, const char *device, GError **error)
 {
   g_autofree char *directory = g_path_get_dirname (path), *printed = NULL;
-  g_autofree char *discards = read_setting (device, "queue/discard_max_hw_bytes");
 
   if (unlink (path) != 0)
     return volume_fail_on_path (error, path);
   rmdir (directory);
-  /* Newer kernels keep the limit for the device's next user. */
-  limit_discards (device, discards, NULL);
   printed = run_losetup (CLUSTER_ARGV ("losetup", "--detach", device), error);
+  if (printed != NULL)
+    renew_device (device);
   return printed != NULL;
 }
 
