@@ -79,7 +79,7 @@ check_undone
 step "the next attempt begins with a first copy again, and passes a drill"
 mv "$shared/fail-last-pass" "$shared/slow"
 process=$(process_of_service n1 wiki)
-says 0 'volume of 1G on n1, n2.*freezes its servers first.*is online' "${adopt[@]}" &
+says 0 'freezes its servers first.*volume of 1G on n1, n2.*is online' "${adopt[@]}" &
 adoption=$!
 within 90 on n1 sh -c 'cluster problems | grep "being copied to its new volume"'
 [ "$(process_of_service n1 wiki)" = "$process" ] || wrong "the server was stopped before the first copy had ended"
@@ -157,6 +157,7 @@ rm "$shared/fail-last-pass"
 within 60 on n1 cluster "${add[@]}" --plan
 says 0 'is online' "${add[@]}"
 [[ ! $(on n1 cluster config export) =~ FirstPass|wiki-import ]] || wrong "the import has left something behind"
+within 60 on n1 cluster attribute get master-wiki-volume --node=n2
 says 0 '' move wiki n2
 serves 10.77.1.101 local
 

@@ -152,10 +152,10 @@ on "$primary" timeout 60 sh -ec 'service=$(systemctl show --value -p MainPID clu
   monitor=$(pgrep -f "cluster-resource-monito[r] .*generic-service")
   until grep -q "^State:.T" "/proc/$1/status" && grep -qsw "$2" /run/cluster/frozen-*; do sleep 0.1; done
   kill -KILL $monitor; kill -CONT "$service"' - "$pid" "$ticker"
-within 60 on "$primary" grep -q '^State:.S' "/proc/$ticker/status"
 await_answers
 within 60 are_up n1 n2 n3
 on "$primary" cluster group release db
+within 60 on "$primary" grep -q '^State:.S' "/proc/$ticker/status"
 within 120 is_protected "$primary"
 await_answers
 kill "$client"

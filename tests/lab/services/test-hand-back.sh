@@ -147,7 +147,9 @@ within 30 is_disabled n2 door.service
 
 step "a disk, its Samba share and a script are handed back"
 mkfs.ext4 -q "$shared/office.img" 20M
-device=/srv/$("$here/share-disk.sh" office /srv)
+device=/dev/$("$here/share-disk.sh" office /srv/office.disk)
+# A node has only the loop devices that existed when it booted.
+for node in n1 n2; do on $node sh -c "[ -e $device ] || cp --archive /srv/office.disk $device"; done
 on n2 sh -ec 'mkdir /srv/office; printf "[global]\nmap to guest = bad user\ninclude = /run/cluster-shares/smb.conf\n" >/etc/samba/smb.conf'
 on n1 sh -ec 'cluster group create office; cluster move office n2'
 add office files file-system "Device=$device" FileSystemType=ext4 MountPoint=/srv/office
