@@ -8,6 +8,7 @@
 #include "cs-adoption-private.h"
 #include "cs-clone.h"
 #include "cs-drift.h"
+#include "cs-freeze-promise.h"
 #include "cs-group-links.h"
 #include "cs-local-data.h"
 #include "cs-maintenance.h"
@@ -290,8 +291,11 @@ choose_new_volume (CsAdoption *self, CsGroup *group, GVariantDict *properties)
   g_variant_lookup (self->request->options, "second-node", "&s", &owners[0]);
   cs_adoption_set_volume (self, cs_adoption_name_numbered (self, "volume", 0),
                           cs_adoption_hold (self, g_variant_dict_end (properties)), owners);
-  /* The resources keep their settings, so the command has no option for this. */
-  self->volume.is_unfenced = cs_safety_is_safe (self->model, group);
+  self->volume.is_unfenced = TRUE;
+  for (guint i = 0; i < group->resources->len; i++)
+    self->volume.is_unfenced &= cs_safety_is_resource_safe (group->resources->pdata[i])
+                                || cs_freeze_is_default_on_volume (group->resources->pdata[i]);
+  /* The resources keep what the user has set, so the command has no option for this. */
   self->volume.needs_fencing = !self->volume.is_unfenced;
   if (self->volume.is_kept)
     cs_adoption_refuse (self, "group",

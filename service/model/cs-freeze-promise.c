@@ -42,6 +42,15 @@ cs_freeze_is_default (const CsGroup *group, const CsResourceType *type, GVariant
          && type->traits != NULL && g_hash_table_contains (type->traits, CS_TRAIT_FREEZE_WHEN_ISOLATED);
 }
 
+/* Whether @resource gets `auto` when its group gets a volume. */
+gboolean
+cs_freeze_is_default_on_volume (const CsResource *resource)
+{
+  GVariant *setting = resource->properties.values[CS_RESOURCE_SAFE_WITHOUT_FENCING];
+
+  return can_freeze (resource) && (setting == NULL || g_str_equal (g_variant_get_string (setting, NULL), "auto"));
+}
+
 /* Whether the resource serves clients as a part of its clone's primary, and its monitor can freeze it. */
 gboolean
 cs_freeze_is_server (CsResource *definition)

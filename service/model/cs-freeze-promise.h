@@ -12,6 +12,7 @@ G_BEGIN_DECLS
 
 gboolean cs_freeze_is_possible (CsResourceType *type, GVariant *properties);
 gboolean cs_freeze_is_default (const CsGroup *group, const CsResourceType *type, GVariant *common);
+gboolean cs_freeze_is_default_on_volume (const CsResource *resource);
 gboolean cs_freeze_is_server (CsResource *definition);
 gboolean cs_freeze_makes_safe (CsResource *definition);
 gboolean cs_freeze_is_awaited (const CsGroup *clone);

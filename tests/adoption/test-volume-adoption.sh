@@ -155,9 +155,10 @@ within 30 serves 10.77.1.101 local
 diff <(echo "$configuration") <(on n1 cluster config export | sed '/^#/d')
 rm "$shared/fail-last-pass"
 within 60 on n1 cluster "${add[@]}" --plan
-says 0 'is online' "${add[@]}"
+says 0 'freezes its servers first.*is online' "${add[@]}"
 [[ ! $(on n1 cluster config export) =~ FirstPass|wiki-import ]] || wrong "the import has left something behind"
 within 60 on n1 cluster attribute get master-wiki-volume --node=n2
+within 60 on n1 sh -c 'cluster status | grep "fails over without fencing"'
 says 0 '' move wiki n2
 serves 10.77.1.101 local
 

@@ -10,6 +10,7 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-first-owner.h"
+#include "cs-freeze-promise.h"
 #include "cs-group-links.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
@@ -298,6 +299,8 @@ follow_volume (Making     *making,
   g_autofree char *text = NULL;
 
   cs_engine_set (making->change, CS_OBJECT_RESOURCE, resource->id, "PrimaryOnly", g_variant_new_boolean (TRUE));
+  if (cs_freeze_is_default_on_volume (resource))
+    cs_engine_set (making->change, CS_OBJECT_RESOURCE, resource->id, "SafeWithoutFencing", g_variant_new_string ("auto"));
   if (cs_resource_has_trait (resource, CS_TRAIT_PROVIDES_NO_FILES) && !cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
     return;
   expression = cs_expression_parse (cs_properties_get_string (&resource->properties, CS_RESOURCE_DEPENDENCY_EXPRESSION), NULL);
