@@ -246,7 +246,7 @@ static void
 add_local_data (CsAdoption *self, CsResource *resource, GVariantDict *properties)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  GVariant *answer = cs_reviews_get (self->host.engine, resource, here);
+  const CsReviewAnswer *answer = cs_reviews_get (self->host.engine, resource, here);
   CsReviewItem item;
 
   if (cs_local_data_is_unknown (self->host.engine, resource))

@@ -290,6 +290,7 @@ engine_dep = declare_dependency(
     'state/resources/cs-recovery-state.c',
     'state/resources/cs-provider-paths.c',
     'state/resources/cs-resource-config.c',
+    'state/findings/cs-review-answer.c',
     'state/findings/cs-reviews.c',
     'state/core/cs-run.c',
     'state/nodes/cs-shutdown-state.c',

@@ -69,7 +69,7 @@ advise_checkpoint (const GArray *differences, const char *name)
 
 /* Appends the module's advice about a fact that differs. It begins with the name of that fact. */
 static void
-append_advice (GString *text, GVariant *answer, const GArray *differences)
+append_advice (GString *text, const CsReviewAnswer *answer, const GArray *differences)
 {
   gsize position = 0;
   CsReviewItem item;
@@ -250,15 +250,15 @@ report (CsProblemSet *set,
 }
 
 static gboolean
-are_answers_equal (CsEngine *engine, CsResource *resource, const GPtrArray *nodes)
+are_facts_equal (CsEngine *engine, CsResource *resource, const GPtrArray *nodes)
 {
-  GVariant *first = NULL;
+  const CsReviewAnswer *first = NULL;
 
   for (guint i = 0; i < nodes->len; i++)
     {
-      GVariant *answer = cs_reviews_get (engine, resource, nodes->pdata[i]);
+      const CsReviewAnswer *answer = cs_reviews_get (engine, resource, nodes->pdata[i]);
 
-      if (first != NULL && answer != NULL && !g_variant_equal (first, answer))
+      if (first != NULL && answer != NULL && !g_variant_equal (first->facts, answer->facts))
         return FALSE;
       first = first != NULL ? first : answer;
     }
@@ -277,7 +277,7 @@ check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *all_no
   for (guint i = 0; i < all_nodes->len; i++)
     {
       CsNode *node = all_nodes->pdata[i];
-      GVariant *answer = cs_reviews_get (set->engine, resource, node);
+      const CsReviewAnswer *answer = cs_reviews_get (set->engine, resource, node);
 
       if (cs_review_find (answer, CLUSTER_REVIEW_FACT) == NULL)
         continue;
@@ -309,7 +309,7 @@ cs_find_drift (CsProblemSet *set, const GPtrArray *groups)
       {
         CsResource *resource = ((CsGroup *) groups->pdata[i])->resources->pdata[j];
 
-        if (!are_answers_equal (set->engine, resource, nodes) && cs_probe_is_desired (resource))
+        if (!are_facts_equal (set->engine, resource, nodes) && cs_probe_is_desired (resource))
           check_resource (set, resource, nodes);
       }
 }

@@ -17,7 +17,7 @@
 
 /* Returns the texts of all items of @kind as one message, or NULL if there are none. */
 static char *
-join (GVariant *answer, ClusterReviewKind kind)
+join (const CsReviewAnswer *answer, ClusterReviewKind kind)
 {
   GString *text = NULL;
   gsize position = 0;
@@ -42,7 +42,7 @@ add (CsProblemSet *set, CsProblemKind kind, CsResource *resource, CsNode *node)
 
 /* Adds the remedies called @name in @answer. They can lose data, so they come after the cluster's own. */
 static void
-offer_remedies (CsProblem *problem, CsResource *resource, GVariant *answer, const char *name)
+offer_remedies (CsProblem *problem, CsResource *resource, const CsReviewAnswer *answer, const char *name)
 {
   CsReviewItem item;
 
@@ -62,7 +62,7 @@ offer_remedies (CsProblem *problem, CsResource *resource, GVariant *answer, cons
 
 /* One problem covers the group on that node, also if a failed start or a probe has raised it. */
 static void
-check_obstacles (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *answer)
+check_obstacles (CsProblemSet *set, CsResource *resource, CsNode *node, const CsReviewAnswer *answer)
 {
   CsGroup *group = resource->group;
   g_autofree char *text = join (answer, CLUSTER_REVIEW_OBSTACLE), *details = NULL;
@@ -97,7 +97,7 @@ static void
 check_warnings (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes, guint index)
 {
   CsNode *node = nodes->pdata[index];
-  GVariant *answer = cs_reviews_get (set->engine, resource, node);
+  const CsReviewAnswer *answer = cs_reviews_get (set->engine, resource, node);
   g_autofree char *text = join (answer, CLUSTER_REVIEW_WARNING);
   g_autofree char *shared = cs_reviews_find_shared_identity (set->engine, resource, nodes, index);
   CsProblem *problem;
@@ -119,7 +119,7 @@ check_warnings (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes,
 
 /* Returns the changes that wait for a restart, and whether the cluster will do that restart. NULL if there are none. */
 static char *
-describe_pending (CsEngine *engine, CsResource *resource, CsNode *node, GVariant *answer)
+describe_pending (CsEngine *engine, CsResource *resource, CsNode *node, const CsReviewAnswer *answer)
 {
   g_autofree char *pending = join (answer, CLUSTER_REVIEW_PENDING), *why = NULL;
   CsResource *part = pending != NULL ? cs_resource_get_part_on (resource, node->id) : NULL;
@@ -133,7 +133,7 @@ describe_pending (CsEngine *engine, CsResource *resource, CsNode *node, GVariant
 }
 
 static gboolean
-would_reload_help (GVariant *answer)
+would_reload_help (const CsReviewAnswer *answer)
 {
   CsReviewItem item;
 
@@ -144,7 +144,7 @@ would_reload_help (GVariant *answer)
 }
 
 static void
-check_running (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *answer)
+check_running (CsProblemSet *set, CsResource *resource, CsNode *node, const CsReviewAnswer *answer)
 {
   g_autofree char *pending = describe_pending (set->engine, resource, node, answer);
   const char *copy = cs_review_find (answer, CLUSTER_REVIEW_COPY);
@@ -213,7 +213,7 @@ check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
 {
   for (guint i = 0; i < nodes->len; i++)
     {
-      GVariant *answer = cs_reviews_get (set->engine, resource, nodes->pdata[i]);
+      const CsReviewAnswer *answer = cs_reviews_get (set->engine, resource, nodes->pdata[i]);
 
       if (answer == NULL)
         continue;

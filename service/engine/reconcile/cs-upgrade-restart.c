@@ -41,7 +41,7 @@ static const char *
 find_pending (CsEngine *self, CsResource *resource, const char *name)
 {
   const CsNode *node = get_node (self, resource);
-  GVariant *answer = node != NULL ? cs_reviews_get (self, resource, node) : NULL;
+  const CsReviewAnswer *answer = node != NULL ? cs_reviews_get (self, resource, node) : NULL;
   CsReviewItem item;
 
   for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_PENDING, &item);)

@@ -51,7 +51,7 @@ get_object (const CsRequest *request)
 }
 
 static void
-add_items (GVariantBuilder *findings, CsResource *resource, CsNode *node, GVariant *answer, ClusterReviewKind kind)
+add_items (GVariantBuilder *findings, CsResource *resource, CsNode *node, const CsReviewAnswer *answer, ClusterReviewKind kind)
 {
   CsReviewItem item;
 
@@ -70,7 +70,7 @@ add_advice (CsEngine *self, const char *object, const GPtrArray *nodes, guint in
   for (guint i = 0; i < resources->len; i++)
     {
       CsResource *resource = resources->pdata[i];
-      GVariant *answer = cs_reviews_get (self, resource, node);
+      const CsReviewAnswer *answer = cs_reviews_get (self, resource, node);
       g_autofree char *shared = NULL;
 
       if (answer == NULL

@@ -79,7 +79,7 @@ committed_cb (CsEngine *self, const char *subject, const GError *error)
 /* @items are from a review during which @part has run. A hung server passes a test of its port, so that replaces no
  * better check. */
 void
-cs_review_choice_take (CsEngine *self, CsResource *part, GVariant *items)
+cs_review_choice_take (CsEngine *self, CsResource *part, const CsReviewAnswer *items)
 {
   g_autoptr (GVariant) chosen = cs_review_dup_items (items, CLUSTER_REVIEW_CHECK);
   const char *before = cs_resource_get_health_check (part), *check;

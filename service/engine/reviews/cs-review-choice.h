@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-review-answer.h"
 
 G_BEGIN_DECLS
 
@@ -15,6 +16,6 @@ typedef struct
 
 gboolean cs_review_choice_is_due (CsEngine *self, const CsReviewChoice *choice, CsResource *part);
 void cs_review_choice_ask (CsEngine *self, CsReviewChoice *choice, CsResource *part, GVariantDict *config);
-void cs_review_choice_take (CsEngine *self, CsResource *part, GVariant *items);
+void cs_review_choice_take (CsEngine *self, CsResource *part, const CsReviewAnswer *items);
 
 G_END_DECLS

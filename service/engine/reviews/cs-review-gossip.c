@@ -76,7 +76,7 @@ send_answers (CsEngine *self)
   g_hash_table_iter_init (&iter, sends_all ? own : self->reviews->changed);
   while (g_hash_table_iter_next (&iter, &id, NULL))
     {
-      GVariant *answer = g_hash_table_lookup (own, id);
+      GVariant *answer = cs_review_get_value (g_hash_table_lookup (own, id));
 
       g_variant_builder_add (&answers, "{s@" CLUSTER_REVIEW_TYPE "}", id,
                              answer != NULL ? answer : g_variant_new (CLUSTER_REVIEW_TYPE, NULL));
@@ -110,8 +110,9 @@ forget_answers (CsEngine *self, const char *node, GVariant *kept)
 
 /* A change on another node is often part of a rollout. An outdated answer of this node would then look like drift. */
 static void
-follow_facts (CsEngine *self, const char *id, GVariant *before, GVariant *after)
+follow_facts (CsEngine *self, const char *id, const CsReviewAnswer *before, GVariant *value)
 {
+  g_autoptr (CsReviewAnswer) after = cs_review_answer_new (value);
   g_autoptr (GVariant) old_facts = cs_review_dup_facts (before), new_facts = cs_review_dup_facts (after);
 
   if (g_variant_n_children (old_facts) > 0 && !g_variant_equal (old_facts, new_facts))

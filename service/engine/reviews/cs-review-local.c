@@ -50,7 +50,7 @@ get_here (CsEngine *self)
   return cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
 }
 
-static GVariant *
+static const CsReviewAnswer *
 get_answer (CsEngine *self, const char *id)
 {
   return g_hash_table_lookup (cs_reviews_get_reviewer (self, cs_model_get_local_node_id (self->model))->answers, id);
@@ -283,7 +283,7 @@ is_repetition (GVariant *before, GVariant *after)
 
 /* A file, a package or a user has changed if the facts differ between two reviews as a standby. */
 static void
-follow_facts (CsEngine *self, CsReviewRun *review, CsResource *part, GVariant *before, GVariant *after)
+follow_facts (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReviewAnswer *before, const CsReviewAnswer *after)
 {
   g_autoptr (GVariant) old_facts = cs_review_dup_facts (before), facts = cs_review_dup_facts (after);
 
@@ -315,7 +315,8 @@ static void
 finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *probed)
 {
   const char *copy = probed != NULL ? take_probe (self, review, part, probed) : NULL;
-  GVariant *before = get_answer (self, review->id);
+  const CsReviewAnswer *before = get_answer (self, review->id);
+  g_autoptr (CsReviewAnswer) reported = cs_review_answer_new (review->items), after = NULL;
   gboolean saw_run = cs_local_state_is_up (part) && cs_engine_resource_run (part)->run == review->run;
   guint omitted = 1U << CLUSTER_REVIEW_COPY;
   g_autoptr (GVariant) answer = NULL;
@@ -326,28 +327,29 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
   /* Without quorum, a module cannot read the cluster database. That is no fault of the resource. */
   review->n_failures = review->failure != NULL ? review->n_failures + self->presence->membership->has_quorum : 0;
   if (saw_run)
-    cs_learned_store (self, part, review->items);
+    cs_learned_store (self, part, reported);
   g_variant_builder_init (&items, G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE));
-  add_items (&items, review->failure != NULL ? before : review->items, omitted);
+  add_items (&items, review->failure != NULL ? cs_review_get_value (before) : review->items, omitted);
   if (review->failure != NULL)
     g_variant_builder_add (&items, "(yss)",
                            review->n_failures > FAILURES_TOLERATED ? CLUSTER_REVIEW_WARNING : CLUSTER_REVIEW_ADVICE,
                            CS_REVIEW_FAILURE, CS_FORMAT (_ ("the review failed: %s"), review->failure));
   else
-    cs_local_data_store (self, part, review->items, saw_run && cs_resource_find_degradation (part, "outage") == NULL);
+    cs_local_data_store (self, part, reported, saw_run && cs_resource_find_degradation (part, "outage") == NULL);
   if (saw_run)
-    cs_review_choice_take (self, part, review->items);
+    cs_review_choice_take (self, part, reported);
   if (copy != NULL)
     g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_COPY, "", copy);
   answer = g_variant_ref_sink (g_variant_builder_end (&items));
-  follow_facts (self, review, part, before, answer);
-  if (!review->is_routine || !is_repetition (before, answer))
+  after = cs_review_answer_new (answer);
+  follow_facts (self, review, part, before, after);
+  if (!review->is_routine || !is_repetition (cs_review_get_value (before), answer))
     cs_reviews_set (self, cs_model_get_local_node_id (self->model), review->id, answer);
   if (!cs_probe_applies (self, part, get_here (self)))
     cs_failed_starts_note_missing (self, part, cs_model_get_local_node_id (self->model), NULL);
   follow_obstacle (
     self, review, part,
-    cs_review_find (answer, CLUSTER_REVIEW_OBSTACLE) != NULL
+    cs_review_find (after, CLUSTER_REVIEW_OBSTACLE) != NULL
       || (probed != NULL && copy == NULL && probed->probe != CS_PROBE_SHARED && probed->message != NULL));
 }
 
@@ -430,7 +432,7 @@ void
 cs_review_note_state (CsEngine *self, CsResource *resource)
 {
   const char *id = cs_resource_get_definition (resource)->id;
-  GVariant *before = get_answer (self, id);
+  GVariant *before = cs_review_get_value (get_answer (self, id));
   guint omitted = 1U << CLUSTER_REVIEW_COPY | 1U << CLUSTER_REVIEW_PENDING | 1U << CLUSTER_REVIEW_OLD_CODE;
   GVariantBuilder items;
 

@@ -49,7 +49,7 @@ cs_learned_get (CsEngine *self, CsResource *resource)
 }
 
 static GVariant *
-list_news (GVariant *answer)
+list_news (const CsReviewAnswer *answer)
 {
   GVariantBuilder news = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
   CsReviewItem item;
@@ -80,7 +80,7 @@ add_entries (GPtrArray *entries, GVariant *paths, GVariant *newer)
 
 /* @answer is this node's review of the running @resource. If the commit fails, the next review repeats it. */
 void
-cs_learned_store (CsEngine *self, CsResource *resource, GVariant *answer)
+cs_learned_store (CsEngine *self, CsResource *resource, const CsReviewAnswer *answer)
 {
   g_autoptr (GVariant) news = list_news (answer);
   g_autoptr (GPtrArray) entries = NULL;

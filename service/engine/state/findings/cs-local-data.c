@@ -28,7 +28,7 @@ is_data (const char *fact)
 
 /* Whether the @answer (nullable) of a standby shows files in @directory. */
 static gboolean
-has_files (GVariant *answer, const char *directory)
+has_files (const CsReviewAnswer *answer, const char *directory)
 {
   CsReviewItem item;
 
@@ -56,7 +56,7 @@ get_stored (CsEngine *self, CsResource *resource)
 
 /* Adds the directories in @findings (nullable) that @target lacks. The strings belong to @findings. */
 static void
-add_lacking (CsEngine *self, CsResource *resource, GVariant *findings, const CsNode *target, GPtrArray *directories)
+add_lacking (CsEngine *self, CsResource *resource, const CsReviewAnswer *findings, const CsNode *target, GPtrArray *directories)
 {
   CsReviewItem item;
 
@@ -104,12 +104,14 @@ describe_lack (CsEngine *self, CsResource *resource, const CsNode *target, char 
 {
   CsNode *node = cs_local_data_applies (self, resource) ? cs_local_data_get_node (self, resource->group) : NULL;
   g_autoptr (GPtrArray) directories = NULL;
+  g_autoptr (CsReviewAnswer) stored = NULL;
   GString *words;
 
   if (node == NULL || node == target)
     return NULL;
   directories = g_ptr_array_new_null_terminated (1, NULL, TRUE);
-  add_lacking (self, resource, get_stored (self, resource), target, directories);
+  stored = cs_review_answer_new (get_stored (self, resource));
+  add_lacking (self, resource, stored, target, directories);
   add_lacking (self, resource, cs_reviews_get (self, resource, node), target, directories); /* it may be newer */
   if (directories->len == 0)
     return NULL;
@@ -181,7 +183,7 @@ gboolean
 cs_local_data_is_expected (CsEngine *self, CsResource *resource)
 {
   static const ClusterReviewKind kinds[] = { CLUSTER_REVIEW_ADVICE, CLUSTER_REVIEW_WARNING };
-  GVariant *answer;
+  const CsReviewAnswer *answer;
   CsReviewItem item;
 
   if (resource->state != CS_RESOURCE_ONLINE || !cs_local_data_is_unknown (self, resource))
@@ -223,7 +225,7 @@ cs_local_data_get_node (CsEngine *self, CsGroup *group)
 /* @answer is this node's review of @resource. A stopped server hides some data, so that counts only until the first
  * review that @saw_run. If the commit fails, the next review repeats it. */
 void
-cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer, gboolean saw_run)
+cs_local_data_store (CsEngine *self, CsResource *resource, const CsReviewAnswer *answer, gboolean saw_run)
 {
   GVariantBuilder facts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE));
   g_autofree char *key = g_strconcat (CS_LOCAL_DATA_FOLDER, resource->id, NULL);

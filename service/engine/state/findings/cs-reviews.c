@@ -45,20 +45,21 @@ cs_reviews_get_reviewer (CsEngine *self, const char *node)
   if (reviewer == NULL)
     {
       reviewer = g_new0 (CsReviewer, 1);
-      reviewer->answers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+      reviewer->answers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) cs_review_answer_free);
       g_hash_table_insert (self->reviews->nodes, g_strdup (node), reviewer);
     }
   return reviewer;
 }
 
 /* A copy keeps neither the whole message nor a tree of small values in memory, and its strings stay where they are. */
-static GVariant *
+static CsReviewAnswer *
 copy_answer (GVariant *answer)
 {
   g_autoptr (GVariant) normal = g_variant_get_normal_form (answer);
   g_autoptr (GBytes) bytes = g_bytes_new (g_variant_get_data (normal), g_variant_get_size (normal));
+  g_autoptr (GVariant) copy = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE), bytes, TRUE));
 
-  return g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE), bytes, TRUE));
+  return cs_review_answer_new (copy);
 }
 
 /* @answer may be NULL, empty or floating. Returns whether it is news. */
@@ -67,12 +68,12 @@ cs_reviews_set (CsEngine *self, const char *node, const char *id, GVariant *answ
 {
   g_autoptr (GVariant) owned = answer != NULL ? g_variant_ref_sink (answer) : NULL;
   GHashTable *answers = cs_reviews_get_reviewer (self, node)->answers;
-  GVariant *before = g_hash_table_lookup (answers, id);
+  const CsReviewAnswer *before = g_hash_table_lookup (answers, id);
   CsResource *resource = cs_model_get_resource (self->model, id);
   GVariant *data = cs_tree_lookup (cs_model_get_tree (self->model), CS_FORMAT (CS_LOCAL_DATA_FOLDER "%s", id), NULL);
   gboolean is_empty = owned == NULL || g_variant_n_children (owned) == 0;
 
-  if (is_empty ? before == NULL : before != NULL && g_variant_equal (before, owned))
+  if (is_empty ? before == NULL : before != NULL && g_variant_equal (before->value, owned))
     return FALSE;
   self->due->failback |= cs_review_find (before, CLUSTER_REVIEW_OBSTACLE) != NULL;
   if (data != NULL && g_variant_get_size (data) > 0)
@@ -133,12 +134,12 @@ cs_reviews_exist (CsEngine *self)
  * Returns: (transfer none) (nullable): the node's last answer; %NULL if the node is absent, is no possible owner, has
  *   not answered yet or has nothing to report
  */
-GVariant *
+const CsReviewAnswer *
 cs_reviews_get (CsEngine *self, CsResource *resource, const CsNode *node)
 {
   const CsReviewer *reviewer = g_hash_table_lookup (self->reviews->nodes, node->id);
   CsResource *definition = resource != NULL ? cs_resource_get_definition (resource) : NULL;
-  GVariant *answer;
+  const CsReviewAnswer *answer;
 
   if (reviewer == NULL || (!node->is_local && !node->is_up))
     return NULL;
@@ -147,19 +148,44 @@ cs_reviews_get (CsEngine *self, CsResource *resource, const CsNode *node)
 }
 
 static gboolean
-have_other_ids (CsResource *resource, GVariant *reference, GVariant *other)
+is_account (const char *fact)
+{
+  return g_str_has_prefix (fact, CS_FACT_USER) || g_str_has_prefix (fact, CS_FACT_GROUP);
+}
+
+static gboolean
+find_next_account (const CsReviewAnswer *answer, gsize *position, CsReviewItem *item)
+{
+  while (cs_review_next (answer, position, CLUSTER_REVIEW_FACT, item))
+    if (is_account (item->name))
+      return TRUE;
+  return FALSE;
+}
+
+/* The usual case, which needs no comparison of all facts */
+static gboolean
+have_same_accounts (const CsReviewAnswer *reference, const CsReviewAnswer *other)
+{
+  gsize ours = 0, theirs = 0;
+  CsReviewItem our, their;
+
+  while (find_next_account (reference, &ours, &our))
+    if (!find_next_account (other, &theirs, &their) || !g_str_equal (our.name, their.name)
+        || !g_str_equal (our.text, their.text))
+      return FALSE;
+  return !find_next_account (other, &theirs, &their);
+}
+
+static gboolean
+have_other_ids (CsResource *resource, const CsReviewAnswer *reference, const CsReviewAnswer *other)
 {
   g_autoptr (GVariant) expected = cs_review_dup_facts (reference), found = cs_review_dup_facts (other);
   g_autoptr (GArray) differences =
     cs_drift_compare (expected, found, cs_properties_get (&resource->properties, CS_RESOURCE_ACCEPTED_DIFFERENCES));
 
   for (guint i = 0; i < differences->len; i++)
-    {
-      const char *name = g_array_index (differences, CsDifference, i).name;
-
-      if (g_str_has_prefix (name, CS_FACT_USER) || g_str_has_prefix (name, CS_FACT_GROUP))
-        return TRUE;
-    }
+    if (is_account (g_array_index (differences, CsDifference, i).name))
+      return TRUE;
   return FALSE;
 }
 
@@ -175,10 +201,10 @@ cs_reviews_have_other_ids (CsEngine *self, CsGroup *group, const CsNode *node)
   for (guint i = 0; owner != NULL && i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
-      GVariant *reference = g_hash_table_lookup (owner->answers, cs_resource_get_definition (resource)->id);
-      GVariant *other = cs_reviews_get (self, resource, node);
+      const CsReviewAnswer *reference = g_hash_table_lookup (owner->answers, cs_resource_get_definition (resource)->id);
+      const CsReviewAnswer *other = cs_reviews_get (self, resource, node);
 
-      if (reference != NULL && other != NULL && !g_variant_equal (reference, other)
+      if (reference != NULL && other != NULL && !have_same_accounts (reference, other)
           && have_other_ids (resource, reference, other))
         return TRUE;
     }
@@ -189,7 +215,7 @@ cs_reviews_have_other_ids (CsEngine *self, CsGroup *group, const CsNode *node)
 char *
 cs_reviews_find_shared_identity (CsEngine *self, CsResource *resource, const GPtrArray *nodes, guint index)
 {
-  GVariant *answer = cs_reviews_get (self, resource, nodes->pdata[index]);
+  const CsReviewAnswer *answer = cs_reviews_get (self, resource, nodes->pdata[index]);
   CsReviewItem own, other;
 
   for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_IDENTITY, &own);)
@@ -200,48 +226,4 @@ cs_reviews_find_shared_identity (CsEngine *self, CsResource *resource, const GPt
           return g_strdup_printf (_ ("Nodes “%s” and “%s”: %s"), cs_node_get_name (nodes->pdata[i]),
                                   cs_node_get_name (nodes->pdata[index]), own.text);
   return NULL;
-}
-
-/* Finds the next item of @kind in @answer (nullable). Start with a @position of 0. The strings belong to @answer. */
-gboolean
-cs_review_next (GVariant *answer, gsize *position, ClusterReviewKind kind, CsReviewItem *item)
-{
-  while (answer != NULL && *position < g_variant_n_children (answer))
-    {
-      guchar found;
-
-      g_variant_get_child (answer, (*position)++, "(y&s&s)", &found, &item->name, &item->text);
-      item->kind = found;
-      if (item->kind == kind)
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* Returns the text of the first item of @kind in @answer (nullable), or NULL. */
-const char *
-cs_review_find (GVariant *answer, ClusterReviewKind kind)
-{
-  gsize position = 0;
-  CsReviewItem item;
-
-  return cs_review_next (answer, &position, kind, &item) ? item.text : NULL;
-}
-
-/* Returns the names and texts of the items of @kind in @answer (nullable) as an a{ss}. */
-GVariant *
-cs_review_dup_items (GVariant *answer, ClusterReviewKind kind)
-{
-  GVariantBuilder items = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  CsReviewItem item;
-
-  for (gsize position = 0; cs_review_next (answer, &position, kind, &item);)
-    g_variant_builder_add (&items, "{ss}", item.name, item.text);
-  return g_variant_ref_sink (g_variant_builder_end (&items));
-}
-
-GVariant *
-cs_review_dup_facts (GVariant *answer)
-{
-  return cs_review_dup_items (answer, CLUSTER_REVIEW_FACT);
 }

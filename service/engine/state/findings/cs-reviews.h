@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cluster-review-kind.h"
 #include "cs-engine-types.h"
+#include "cs-review-answer.h"
 
 G_BEGIN_DECLS
 
@@ -12,20 +12,13 @@ G_BEGIN_DECLS
 /* The name of the warning or advice which says that the review itself has failed. */
 #define CS_REVIEW_FAILURE "failure"
 
-typedef struct
-{
-  ClusterReviewKind kind;
-  const char *name;
-  const char *text;
-} CsReviewItem;
-
 /* What one node has reported. */
 typedef struct
 {
   guint64 incarnation;
   guint64 number;       /* of its last message */
   gboolean is_complete; /* no message has been missed since its last complete one */
-  GHashTable *answers;  /* id -> CLUSTER_REVIEW_TYPE, never empty */
+  GHashTable *answers;  /* id -> CsReviewAnswer, never empty */
 } CsReviewer;
 
 typedef struct _CsReviews
@@ -45,12 +38,8 @@ void cs_reviews_forget (CsEngine *self, const char *id);
 
 gboolean cs_reviews_apply (CsResource *resource, const CsNode *node);
 gboolean cs_reviews_exist (CsEngine *self);
-GVariant *cs_reviews_get (CsEngine *self, CsResource *resource, const CsNode *node);
+const CsReviewAnswer *cs_reviews_get (CsEngine *self, CsResource *resource, const CsNode *node);
 gboolean cs_reviews_have_other_ids (CsEngine *self, CsGroup *group, const CsNode *node);
 char *cs_reviews_find_shared_identity (CsEngine *self, CsResource *resource, const GPtrArray *nodes, guint index);
-gboolean cs_review_next (GVariant *answer, gsize *position, ClusterReviewKind kind, CsReviewItem *item);
-const char *cs_review_find (GVariant *answer, ClusterReviewKind kind);
-GVariant *cs_review_dup_items (GVariant *answer, ClusterReviewKind kind);
-GVariant *cs_review_dup_facts (GVariant *answer);
 
 G_END_DECLS
