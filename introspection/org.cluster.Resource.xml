@@ -377,7 +377,9 @@
         and `time` (t), also since 0.5, say when each side was edited, if that is known. `missing` (b, since 0.6):
         the node lacks the file
       @result: `reference` (o): the node that the others were compared with; `nodes` (ao); `warnings` (as);
-        `incomplete` (b, since 0.5): some files could not be read
+        `incomplete` (b, since 0.5): some files could not be read; `compared` (a{ss}, since 0.6): what the reference
+        has, as `file:`, `mention:`, `size:`, `data:`, `package:`, `user:`, `needed-user:` or `group:` and a name. Only
+        `data:` has a value, which is `doubtful` for a cache or a shared mount
 
       Compares the ConfigurationPaths, Packages and Users of the possible owners now. Only a caller who may configure
       the cluster gets texts, and secrets are removed from them. Since 0.4.

@@ -22,7 +22,7 @@ if not has_service
   subdir_done()
 endif
 libvirt_dep = dependency('libvirt', version: '>= 8.0', required: get_option('libvirt'))
-foreach name : ['file-share', 'file-system', 'generic-application', 'generic-script', 'generic-service', 'ip-address', 'network-name', 'ocf-agent', 'physical-disk',
+foreach name : ['backup', 'file-share', 'file-system', 'generic-application', 'generic-script', 'generic-service', 'ip-address', 'network-name', 'ocf-agent', 'physical-disk',
                 'replicated-database', 'replicated-volume'] + (libvirt_dep.found() ? ['virtual-machine'] : [])
   if fs.exists(name / 'meson.build')
     module_sources = []

@@ -90,7 +90,7 @@ static const Option options[] = {
   { "after", 0, AT (after), CLI_OPTION_AFTER, N_("N"), N_("Show only entries with a number above N") },
   { "decision", 0, AT (decision), CLI_OPTION_DECISION, N_("N"), N_("Explain the decision recorded in event N") },
   { "verbose", 0, AT (verbose), CLI_OPTION_VERBOSE, NULL, N_("Also show the details and the last decision") },
-  { "at", 0, AT (at), CLI_OPTION_AT, N_("TIME"), N_("Show the cluster as it was at this time") },
+  { "at", 0, AT (at), CLI_OPTION_AT | CLI_OPTION_BACKUP, N_("TIME"), N_("Show the cluster as it was at this time") },
   { "problems", 0, AT (problems), CLI_OPTION_PROBLEMS, NULL, N_("Show only objects that have a problem") },
   { "skip-invalid", 0, AT (skip_invalid), CLI_OPTION_SKIP_INVALID, NULL, N_("Skip invalid values instead of refusing "
                                                                             "the backup") },
@@ -113,7 +113,7 @@ static const Option options[] = {
   { "webhook", 0, AT (webhook), CLI_OPTION_ALERT, N_("URL"), N_("Post each event to this URL. @FILE reads the URL from a file, and ? prompts for it") },
   { "mail", 0, AT (mail), CLI_OPTION_ALERT, N_("ADDRESS"), N_("Mail each event to this address") },
   { "module", 0, AT (module), CLI_OPTION_MODULE, N_("FILE"), N_("The module's file name in the resource type directory") },
-  { "address", 0, AT (address), CLI_OPTION_ADDRESS, N_("ADDRESS"),
+  { "address", 0, AT (address), CLI_OPTION_ADDRESS | CLI_OPTION_RESTORE, N_("ADDRESS"),
     N_("The node's IP address for cluster traffic. Repeat for each network, in the same order on all nodes"), TRUE },
   { "token", 0, AT (token), CLI_OPTION_TOKEN, N_("TOKEN"), N_("The join token itself, which other users can then see. "
                                                               "Use --token-file instead") },
@@ -128,7 +128,7 @@ static const Option options[] = {
   { "primaries", 0, AT (primaries), CLI_OPTION_CLONE, N_("N"), N_("Promote N instances of the clone to primary") },
   { "data", 0, AT (data), CLI_OPTION_ADOPT, N_("replicated|local|none|DIRECTORY"),
     N_("Let each node keep its own data, copy it to a replicated volume, or move the shared disk that is mounted on DIRECTORY. Can be repeated"), TRUE },
-  { "size", 0, AT (size), CLI_OPTION_VOLUME, N_("SIZE"), N_("The size of a new replicated volume, such as 20G; by default, it follows from the data") },
+  { "size", 0, AT (size), CLI_OPTION_VOLUME | CLI_OPTION_BACKUP_SET, N_("SIZE"), N_("The size of a new replicated volume, such as 20G; by default, it follows from the data") },
   { "second-node", 0, AT (second_node), CLI_OPTION_VOLUME, N_("NODE"), N_("The node for the second copy of that volume") },
   { "check", 0, AT (check), CLI_OPTION_ADOPT, N_("CHECK"), N_("Use this URL or command as the first unit's health check, or “none”") },
   { "with", 0, AT (with), CLI_OPTION_ADOPT, N_("GROUP"), N_("Run on the node of this group or, with --primary, of its primary") },
@@ -141,7 +141,7 @@ static const Option options[] = {
                                                                        "each question"), TRUE },
   { "fence", 0, AT (fence), CLI_OPTION_FENCE, N_("NODE"), N_("Drain this node and really fence it") },
   { "watchdog", 0, AT (watchdog), CLI_OPTION_FENCE, NULL, N_("With --fence: let the node's watchdog reset it instead") },
-  { "command", 0, AT (command), CLI_OPTION_UPDATE, N_("COMMAND"), N_("Run this shell command, or the one in @FILE, as root instead of upgrading with apt") },
+  { "command", 0, AT (command), CLI_OPTION_UPDATE | CLI_OPTION_BACKUP_SET, N_("COMMAND"), N_("Run this shell command, or the one in @FILE, as root instead of upgrading with apt") },
   { "command-timeout", 0, AT (command_timeout), CLI_OPTION_UPDATE, N_("TIME"), N_("Time limit for the command on each node") },
   { "reboot", 0, AT (reboot), CLI_OPTION_UPDATE, N_("needed|always|never"), N_("When to reboot a node after the command (default: needed)") },
   { "reboot-timeout", 0, AT (reboot_timeout), CLI_OPTION_UPDATE, N_("TIME"), N_("Time limit for a node to rejoin after its reboot") },
@@ -150,6 +150,28 @@ static const Option options[] = {
   { "status", 0, AT (status), CLI_OPTION_SEQUENCE, NULL, N_("Follow the current run, or show the result of the last one") },
   { "cancel", 0, AT (cancel), CLI_OPTION_SEQUENCE, NULL, N_("Stop the current run at the next safe point") },
   { "log", 0, AT (log), CLI_OPTION_UPDATE_LOG, N_("NODE"), N_("Print the output of the last update command on this node") },
+  { "repository", 0, AT (repository), CLI_OPTION_REPOSITORY, N_("REPOSITORY"), N_("The restic repository, such as sftp:vault:/backups/wiki") },
+  { "password", 0, AT (password), CLI_OPTION_REPOSITORY, N_("@FILE|-|?"), N_("Read the repository's password from a file, from standard input, or from a prompt") },
+  { "env", 0, AT (env), CLI_OPTION_REPOSITORY, N_("NAME=VALUE"), N_("A variable for restic, such as a key for S3. NAME=@FILE reads it from a file. Can be repeated"), TRUE },
+  { "schedule", 0, AT (schedule), CLI_OPTION_BACKUP_SET, N_("TIME"), N_("When to make a backup: a systemd calendar event, or “never”") },
+  { "keep", 0, AT (keep), CLI_OPTION_BACKUP_SET, N_("all|daily=N,…"), N_("Which backups to keep; “all” suits an append-only repository") },
+  { "path", 0, AT (path), CLI_OPTION_BACKUP_SET, N_("PATH"), N_("A further file or directory to save. Can be repeated"), TRUE },
+  { "external", 0, AT (external), CLI_OPTION_BACKUP_SET, NULL, N_("Another tool makes the backups of this group") },
+  { "id", 0, AT (id), CLI_OPTION_BACKUP, N_("ID"), N_("Use the backup with this ID") },
+  { "to", 0, AT (to), CLI_OPTION_RESTORE, N_("DIRECTORY"), N_("Restore files into this directory, instead of the whole group") },
+};
+
+/* What an option means for a verb that takes the options @bit */
+static const struct
+{
+  const char *name;
+  guint64 bit;
+  const char *help;
+} meanings[] = {
+  { "address", CLI_OPTION_GUESTS | CLI_OPTION_RESTORE, N_("A virtual IP address for the clients, with an optional /PREFIX. Can be repeated") },
+  { "at", CLI_OPTION_BACKUP, N_("Use the last backup until this time, such as yesterday or 2026-01-31") },
+  { "command", CLI_OPTION_BACKUP_SET, N_("Shell command that makes the backups from the snapshot, instead of restic") },
+  { "size", CLI_OPTION_BACKUP_SET, N_("Room for the changes during a backup, such as 5G; if empty, a fifth of the volume") },
 };
 
 /**
@@ -422,8 +444,10 @@ cli_options_list (guint64 bits)
                                          : g_strdup_printf ("--%s", options[i].name);
       help.argument = options[i].argument != NULL ? _(options[i].argument) : NULL;
       help.help = _(options[i].help);
-      if ((bits & CLI_OPTION_GUESTS) != 0 && (bits & CLI_OPTION_TOKEN) == 0 && options[i].bit == CLI_OPTION_ADDRESS)
-        help.help = _("A virtual IP address for the clients, with an optional /PREFIX. Can be repeated");
+      /* The list of all options has the first meaning. */
+      for (guint j = 0; j < G_N_ELEMENTS (meanings) && (bits & CLI_OPTION_TOKEN) == 0; j++)
+        if ((bits & meanings[j].bit) != 0 && g_str_equal (options[i].name, meanings[j].name))
+          help.help = _(meanings[j].help);
       g_array_append_val (list, help);
     }
   return list;

@@ -65,6 +65,10 @@ G_BEGIN_DECLS
 #define CLI_OPTION_FROM (G_GUINT64_CONSTANT (1) << 56)
 #define CLI_OPTION_DEPENDENCY (G_GUINT64_CONSTANT (1) << 57)
 #define CLI_OPTION_ALERT (G_GUINT64_CONSTANT (1) << 58)
+#define CLI_OPTION_REPOSITORY (G_GUINT64_CONSTANT (1) << 53)
+#define CLI_OPTION_RESTORE (G_GUINT64_CONSTANT (1) << 55)
+#define CLI_OPTION_BACKUP_SET (G_GUINT64_CONSTANT (1) << 59)
+#define CLI_OPTION_BACKUP (G_GUINT64_CONSTANT (1) << 60)
 
 /* No option, but a property of a verb: the service wants the name of the cluster repeated. */
 #define CLI_OPTION_NAME_NEEDED (G_GUINT64_CONSTANT (1) << 63)
@@ -193,6 +197,15 @@ typedef struct
   char *reboot_timeout;
   gboolean allow_downtime;
   char *log;
+  char *repository;
+  char *password;
+  char **env;
+  char *schedule;
+  char *keep;
+  char **path;
+  gboolean external;
+  char *id;
+  char *to;
 
   CliJsonForm json_form;
   guint64 given; /* CLI_OPTION_* */

@@ -139,3 +139,18 @@ cli_table_print (CliTable          *self,
       print_row (self, terminal, widths, row, cli_terminal_measure (indent));
     }
 }
+
+/* Adds @cells, which end with NULL, without their control characters. An empty one is shown as a dash. */
+void
+cli_table_add_cells (CliTable          *self,
+                     const CliTerminal *terminal,
+                     const char *const *cells,
+                     CliColour          colour)
+{
+  for (; *cells != NULL; cells++)
+    {
+      g_autofree char *clean = cli_terminal_clean (terminal, **cells != '\0' ? *cells : "-");
+
+      cli_table_add (self, clean, colour);
+    }
+}

@@ -17,6 +17,10 @@ void      cli_table_free     (CliTable          *self);
 void      cli_table_add      (CliTable          *self,
                               const char        *text,
                               CliColour          colour);
+void      cli_table_add_cells (CliTable          *self,
+                               const CliTerminal *terminal,
+                               const char *const *cells,
+                               CliColour          colour);
 void      cli_table_print    (CliTable          *self,
                               const CliTerminal *terminal,
                               const char        *indent,

@@ -164,3 +164,24 @@ cli_time_format_iso (gint64 time_us)
   text = g_date_time_format (seconds, "%Y-%m-%dT%H:%M:%S");
   return g_strdup_printf ("%s.%03dZ", text, (int) (time_us % SECOND / MILLISECOND));
 }
+
+/* Reads a past time, and returns the last second that it names: the end of a day or of a minute. */
+gboolean
+cli_time_parse_end (const char  *text,
+                    gint64       now_us,
+                    gint64      *time_us,
+                    GError     **error)
+{
+  g_autoptr(GDateTime) now = g_date_time_new_from_unix_local (now_us / SECOND), before = g_date_time_add_days (now, -1);
+  g_autofree char *full = NULL;
+
+  if (g_str_equal (text, "yesterday") || g_str_equal (text, "today"))
+    full = g_date_time_format (*text == 'y' ? before : now, "%F 23:59:59");
+  else if (g_regex_match_simple ("^\\d{4}-\\d\\d-\\d\\d\\z", text, 0, 0))
+    full = g_strconcat (text, " 23:59:59", NULL);
+  if (!cli_time_parse (full != NULL ? full : text, now_us, FALSE, time_us, error))
+    return FALSE;
+  if (g_regex_match_simple ("^([\\d-]{10}[ T])?\\d?\\d:\\d\\d\\z", text, 0, 0))
+    *time_us += 59 * SECOND;
+  return TRUE;
+}

@@ -15,6 +15,10 @@ gboolean  cli_time_parse           (const char  *text,
                                     gboolean     ahead,
                                     gint64      *time_us,
                                     GError     **error);
+gboolean  cli_time_parse_end       (const char  *text,
+                                    gint64       now_us,
+                                    gint64      *time_us,
+                                    GError     **error);
 char     *cli_time_format          (gint64       time_us,
                                     gint64       now_us);
 char     *cli_time_format_iso      (gint64       time_us);

@@ -10,17 +10,6 @@
 
 /* `cluster volume list` and `show` */
 
-static void
-add_cells (CliContext *context, CliTable *table, const char *const *cells, CliColour colour)
-{
-  for (; *cells != NULL; cells++)
-    {
-      g_autofree char *clean = cli_terminal_clean (&context->out, **cells != '\0' ? *cells : "-");
-
-      cli_table_add (table, clean, colour);
-    }
-}
-
 /* Only the primary knows it. */
 static char *
 describe_use (GPtrArray *copies)
@@ -52,7 +41,7 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
                              _ ("USED"), _ ("NODES"), _ ("DIRECTORIES"), NULL };
   g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings) - 1);
 
-  add_cells (context, table, headings, CLI_COLOUR_BOLD);
+  cli_table_add_cells (table, &context->out, headings, CLI_COLOUR_BOLD);
   for (guint i = 0; i < count; i++)
     {
       g_autoptr (GPtrArray) copies = cli_adopt_get_list (volumes[i], "copies");
@@ -68,7 +57,7 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
       joined = g_strjoinv (", ", directories);
       for (guint j = 0; j < copies->len; j++)
         g_string_append_printf (nodes, j > 0 ? ", %s" : "%s", cli_adopt_get_text (copies->pdata[j], "node"));
-      add_cells (context, table,
+      cli_table_add_cells (table, &context->out,
                  (const char *[]){ cli_adopt_get_text (volumes[i], "name"), cli_adopt_get_text (volumes[i], "group"),
                                    state, bytes != 0 ? size : "", used, nodes->str, joined, NULL },
                  CLI_COLOUR_NONE);
@@ -115,7 +104,7 @@ print_copies (CliContext *context, GVariant *volume)
   g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings) - 1);
   g_autoptr (GPtrArray) copies = cli_adopt_get_list (volume, "copies");
 
-  add_cells (context, table, headings, CLI_COLOUR_BOLD);
+  cli_table_add_cells (table, &context->out, headings, CLI_COLOUR_BOLD);
   for (guint i = 0; i < copies->len; i++)
     {
       GVariant *copy = copies->pdata[i];
@@ -123,7 +112,7 @@ print_copies (CliContext *context, GVariant *volume)
       gboolean is_current = FALSE;
 
       g_variant_lookup (copy, "current", "b", &is_current);
-      add_cells (context, table,
+      cli_table_add_cells (table, &context->out,
                  (const char *[]){ cli_adopt_get_text (copy, "node"), cli_adopt_get_text (copy, "role"),
                                    is_current ? "yes" : "no", cli_adopt_get_text (copy, "disk"), replication,
                                    verification, NULL },

@@ -13,6 +13,7 @@ const CliNoun cli_nouns[] = {
   { "resource", N_("Resources, such as services, file systems and virtual IP addresses"), cli_verbs_resource },
   { "template", N_("Templates for common applications"), cli_verbs_template },
   { "volume", N_("Volumes that are replicated between two nodes"), cli_verbs_volume },
+  { "backup", N_("Backups of applications, and their restore"), cli_verbs_backup },
   { "node", N_("The machines in the cluster"), cli_verbs_node },
   { "attribute", N_("Node attributes, which placement rules and resource agents use"), cli_verbs_attribute },
   { "type", N_("Resource types"), cli_verbs_type },

@@ -11,6 +11,7 @@ extern const CliVerb cli_verbs_attribute[];
 extern const CliVerb cli_verbs_group[];
 extern const CliVerb cli_verbs_resource[];
 extern const CliVerb cli_verbs_volume[];
+extern const CliVerb cli_verbs_backup[];
 extern const CliVerb cli_verbs_type[];
 extern const CliVerb cli_verbs_network[];
 extern const CliVerb cli_verbs_interface[];

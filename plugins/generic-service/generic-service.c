@@ -11,6 +11,7 @@
 #include "service-bus.h"
 #include "service-choices.h"
 #include "service-claim.h"
+#include "service-cron.h"
 #include "service-follow.h"
 #include "service-guard.h"
 #include "service-hand-back.h"
@@ -438,6 +439,8 @@ service_control (ClusterResource  *resource,
 
   if (g_str_equal (verb, "run-job") || g_str_equal (verb, "dismiss-job"))
     return service_schedule_control (service->schedule, verb, error);
+  if (g_str_equal (verb, "list-cron-jobs"))
+    return service_cron_list (resource, output, error);
   if (g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
     return service_hand_back (resource, input, output, error);
   if (!g_str_equal (verb, "start"))

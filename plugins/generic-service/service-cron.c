@@ -444,3 +444,12 @@ service_cron_review (ClusterResource *resource, ClusterReview *review)
   else if (cluster_review_is_running (review))
     repeat (review, RECHECK_MS);
 }
+
+ClusterResourceResult
+service_cron_list (ClusterResource *resource, GVariant **output, GError **error)
+{
+  g_autoptr (GVariant) state = cluster_resource_load_state (resource, NULL, NULL, error);
+
+  *output = dup_dictionary (state, STATE_KEY);
+  return state != NULL ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
+}

@@ -14,6 +14,7 @@
 #include "volume-pool.h"
 #include "volume-preflight.h"
 #include "volume-role.h"
+#include "volume-snapshot.h"
 #include "volume-tool.h"
 
 #define TYPE_NAME "replicated-volume"
@@ -236,6 +237,8 @@ control_type (const char *type_name, const char *verb, GVariant *input, GVariant
   g_autoptr (GError) problem = NULL;
   const char *name, *network = "";
 
+  if (g_str_has_suffix (verb, "-snapshot"))
+    return volume_snapshot_control (verb, input, output, error);
   if (!g_str_equal (verb, "validate") && !g_str_has_prefix (verb, "check"))
     return volume_preflight_control (verb, input, output, error);
   if (g_variant_lookup (input, "VolumeName", "&s", &name) && !volume_instance_check_name (name, &problem))
@@ -267,6 +270,8 @@ static const ClusterPropertySpec properties[] = {
   { "Directories", "as", "@as []", 0, 0, NULL, NULL, CLUSTER_PROPERTY_RESTART,
     N_("Directories whose contents are on the volume") },
   { "Source", "s", "''", 0, 0, NULL, NULL, 0, N_("Node whose files are copied into a new volume") },
+  { "ImportFrom", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0,
+    N_("Set by “cluster backup restore”: where a new volume finds the files of each directory") },
   { "FirstPass", "s", "'auto'", 0, 0, "auto|only|done", NULL, 0,
     N_("Set by “cluster volume add”: the import ends after its first pass, or that pass is done") },
   { "Network", "s", "''", 0, 0, NULL, NULL, 0,

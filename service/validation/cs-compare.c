@@ -10,6 +10,20 @@
 /* Resource.Compare. The nodes compare their checkpoints with the cluster's version, list their facts, and then show the
  * files that differ, without their secrets. */
 
+/* The values of most facts are digests, which stay on the nodes. */
+static GVariant *
+list_compared (CsRoundNode *node)
+{
+  GVariantBuilder facts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  const char *name, *value;
+  GVariantIter iter;
+
+  for (g_variant_iter_init (&iter, node->facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    if (!g_str_has_prefix (name, CS_FACT_ACCOUNT) && !g_str_equal (name, CS_FACT_DECLARATIONS))
+      g_variant_builder_add (&facts, "{ss}", name, g_str_has_prefix (name, CS_FACT_DATA) ? value : "");
+  return g_variant_builder_end (&facts);
+}
+
 static void
 answer (CsNodeRound *round)
 {
@@ -30,10 +44,10 @@ answer (CsNodeRound *round)
     }
   cs_request_return (round->request,
                      g_variant_new_parsed (
-                       "(%*, {'reference': <%o>, 'nodes': %v, 'warnings': %v, 'incomplete': <%b>})",
+                       "(%*, {'reference': <%o>, 'nodes': %v, 'warnings': %v, 'incomplete': <%b>, 'compared': %v})",
                        cs_node_round_list_differences (round), round->reference->path, g_variant_builder_end (&nodes),
                        g_variant_new_strv ((const char *const *) round->warnings->pdata, round->warnings->len),
-                       round->is_incomplete));
+                       round->is_incomplete, list_compared (round->reference)));
 }
 
 static void

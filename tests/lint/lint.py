@@ -111,10 +111,17 @@ def read_source(path: Path) -> tuple[bytes, list[str]]:
             [Path(name.decode()).name for name in re.findall(rb'(?m)^\s*#\s*include\s*["<]([^">]+)', content)])
 
 
+def list_generated_headers(build: Path) -> list[Path]:
+    """The packages and the installed trees are left out, because a test may be rebuilding them."""
+    folders = [path for path in build.iterdir() if path.is_dir() and Path(path.name).is_dir()]
+    return [*build.glob("*.h"), *(header for folder in folders for header in folder.rglob("*.h"))]
+
+
 @functools.cache
 def index_sources(build: Path) -> dict[str, list[Path]]:
     index: dict[str, list[Path]] = {}
-    for path in [*map(Path, git("ls-files", "--cached", "--others", "--exclude-standard")), *build.rglob("*.h")]:
+    sources = git("ls-files", "--cached", "--others", "--exclude-standard")
+    for path in [*map(Path, sources), *list_generated_headers(build)]:
         if path.is_file():
             index.setdefault(path.name, []).append(path)
     return index

@@ -140,6 +140,31 @@ volume_directories_resolve (const char *const *directories, GError **error)
 }
 
 gboolean
+volume_directories_redirect (GPtrArray *directories, GVariant *sources, GError **error)
+{
+  g_autoptr (GHashTable) by_key = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  char *name, *source;
+
+  for (gsize i = 0; sources != NULL && i < g_variant_n_children (sources); i++)
+    {
+      g_variant_get_child (sources, i, "{&ss}", &name, &source);
+      g_hash_table_insert (by_key, build_key (name), source);
+    }
+  for (guint i = 0; g_hash_table_size (by_key) > 0 && i < directories->len; i++)
+    {
+      VolumeDirectory *directory = directories->pdata[i];
+
+      /* The import would take a missing directory for an empty one. */
+      source = g_hash_table_lookup (by_key, directory->key);
+      if (source == NULL || !g_file_test (source, G_FILE_TEST_IS_DIR))
+        return volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("the restored files of '%s' are missing; repeat the restore"), directory->path);
+      g_free (directory->path);
+      directory->path = g_strdup (source);
+    }
+  return TRUE;
+}
+
+gboolean
 volume_directories_overlap (const char *const *directories, const char *directory)
 {
   for (guint i = 0; directories != NULL && directories[i] != NULL; i++)

@@ -21,6 +21,9 @@ gboolean volume_directories_validate (const char *const *directories, GError **e
 char *volume_directories_locate (const char *directory, GError **error);
 /* Returns a VolumeDirectory for each of @directories that is not inside another. */
 GPtrArray *volume_directories_resolve (const char *const *directories, GError **error);
+/* Lets each VolumeDirectory lead to its entry in the a{ss} @sources, such as restored files, unless that is NULL or
+ * empty. */
+gboolean volume_directories_redirect (GPtrArray *directories, GVariant *sources, GError **error);
 /* Whether @directories (nullable) name @directory, a part of it, or a directory above it. */
 gboolean volume_directories_overlap (const char *const *directories, const char *directory);
 /* Whether nothing is mounted below @path, where the volume would hide it. */

@@ -13,7 +13,7 @@
 
 #define LVM_TIMEOUT_MS 120000
 #define DRBD_MAJOR 147
-#define COLUMNS "lv_time,lv_path,vg_name,lv_size,lv_active_locally,lv_device_open,lv_tags"
+#define COLUMNS "lv_time,lv_path,vg_name,lv_size,lv_active_locally,lv_device_open,lv_snapshot_invalid,lv_tags"
 
 enum
 {
@@ -22,6 +22,7 @@ enum
   COLUMN_SIZE,
   COLUMN_ACTIVE,
   COLUMN_OPEN,
+  COLUMN_INVALID,
   COLUMN_TAGS,
 };
 
@@ -88,6 +89,7 @@ stored_free (gpointer data)
   g_free (self->group);
   g_free (self->id);
   g_free (self->metadata_path);
+  g_free (self->snapshot_unit);
   g_strfreev (self->tags);
   g_free (self);
 }
@@ -99,6 +101,25 @@ get_tag (char **tags, const char *prefix)
     if (g_str_has_prefix (tags[i], prefix))
       return tags[i] + strlen (prefix);
   return "";
+}
+
+static void
+read_snapshot (VolumeStored *stored, GPtrArray *rows)
+{
+  g_autofree char *path = g_strconcat (stored->path, VOLUME_SNAPSHOT_SUFFIX, NULL);
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      char **row = rows->pdata[i];
+      g_auto (GStrv) tags = g_strsplit (row[COLUMN_TAGS], ",", -1);
+
+      if (!g_str_equal (row[COLUMN_PATH], path) || *get_tag (tags, VOLUME_TAG_SNAPSHOT) == '\0')
+        continue;
+      stored->snapshot_unit = g_strdup (get_tag (tags, VOLUME_TAG_SNAPSHOT));
+      stored->snapshot_size = g_ascii_strtoull (row[COLUMN_SIZE], NULL, 10);
+      stored->is_snapshot_valid = g_str_equal (row[COLUMN_INVALID], "0");
+      stored->is_snapshot_open = g_str_equal (row[COLUMN_OPEN], "1");
+    }
 }
 
 static void
@@ -174,6 +195,7 @@ volume_lvm_list (GError **error)
       stored->id = g_strdup (get_tag (tags, VOLUME_TAG_ID));
       stored->metadata_path = g_strconcat (row[COLUMN_PATH], "-meta", NULL);
       read_state (stored, rows);
+      read_snapshot (stored, rows);
       stored->tags = g_steal_pointer (&tags);
       g_ptr_array_add (list, stored);
     }

@@ -5,12 +5,14 @@
 
 G_BEGIN_DECLS
 
-/* The tags of a logical volume. The cluster touches none without one of the first two. */
+/* The tags of a logical volume. The cluster touches none without one of the first two or the last. */
 #define VOLUME_TAG_ID "cluster-volume="
 #define VOLUME_TAG_METADATA "cluster-metadata"
 #define VOLUME_TAG_BLANK "cluster-blank"
 #define VOLUME_TAG_INCOMPLETE "cluster-incomplete"
 #define VOLUME_TAG_REPLACED "cluster-replaced"
+#define VOLUME_TAG_SNAPSHOT "cluster-snapshot="
+#define VOLUME_SNAPSHOT_SUFFIX "-snap"
 
 /* A logical volume that the cluster has created, and a second one for DRBD's metadata */
 typedef struct
@@ -20,6 +22,10 @@ typedef struct
   char *id;
   char *metadata_path;
   guint64 metadata_size; /* 0 if it is missing */
+  char *snapshot_unit;   /* the systemd unit that has taken its snapshot, or NULL */
+  guint64 snapshot_size;
+  gboolean is_snapshot_valid;
+  gboolean is_snapshot_open;
   GStrv tags;
   guint64 size;
   gboolean is_active;

@@ -11,6 +11,7 @@
 #include "cluster-volume-record.h"
 #include "volume-lvm.h"
 #include "volume-pool.h"
+#include "volume-snapshot.h"
 #include "volume-space.h"
 
 #define MIB ((guint64) 1 << 20)
@@ -131,6 +132,9 @@ activate (const VolumeStored *stored, GError **error)
 {
   VolumeBacking *backing;
 
+  /* A crash has left it, and it would slow down the writes. */
+  if (!stored->is_snapshot_open)
+    volume_snapshot_drop (stored, NULL);
   if (stored->metadata_size == 0 && !create_metadata (stored, error))
     return NULL;
   if (!stored->is_active
@@ -227,7 +231,9 @@ volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
 
   if (stored == NULL || stored->size >= size)
     return stored != NULL;
-  group = reserve (NULL, stored, size, error);
+  /* LVM cannot resize the origin of a snapshot, so this ends a running backup. */
+  if (volume_snapshot_drop (stored, error))
+    group = reserve (NULL, stored, size, error);
   return group != NULL && extend (stored->metadata_path, stored->metadata_size, measure_metadata (size), error)
          && extend (stored->path, stored->size, size, error);
 }
