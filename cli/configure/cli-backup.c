@@ -227,7 +227,7 @@ cli_backup_run_set (CliCommand *command, GError **error)
     return CLI_EXIT_GENERAL;
   if (n_tools == 1)
     {
-      g_variant_dict_insert (&order.settings, "Repository", "s", options->repository != NULL ? options->repository : "");
+      g_variant_dict_insert (&order.settings, "External", "b", options->external);
       g_variant_dict_insert (&order.settings, "Command", "s", options->command != NULL ? options->command : "");
     }
   if (options->size != NULL)

@@ -30,7 +30,7 @@ typedef struct
 
 typedef struct
 {
-  guint repository; /* a hash; the runs belong to it */
+  guint repository; /* a hash of the repository or the command; the runs belong to it */
   gint64 since;
   BackupRun runs[BACKUP_N_KINDS];
 } BackupRecord;

@@ -48,6 +48,7 @@ const ClusterPropertySpec backup_properties[] = {
   { "Environment", "as", "@as []", 0, 0, NULL, NULL, 0, N_("Additional environment variables, each as NAME=VALUE") },
   { "Series", "s", "''", 0, 0, NULL, NULL, 0, N_("Name of these backups in the repository; restic calls it the host") },
   { "Command", "s", "''", 0, 0, NULL, NULL, 0, N_("Shell command that makes the backups from the snapshot, instead of restic") },
+  { "External", "b", "false", 0, 0, NULL, NULL, 0, N_("Another tool makes the backups of this group") },
   { "Schedule", "s", "'00:30'", 0, 0, NULL, NULL, 0, N_("When to make a backup: a systemd calendar event, or “never”") },
   { "TestSchedule", "s", "'Sun *-*-01..07 04:30'", 0, 0, NULL, NULL, 0, N_("When to rehearse a restore: a systemd calendar event, or “never”") },
   { "Keep", "s", "'last=3,daily=7,weekly=4,monthly=12'", 0, 0, NULL, NULL, 0, N_("Which backups to keep; “all” suits an append-only repository") },
@@ -75,6 +76,8 @@ has (BackupSchedule *self, const char *property)
 static gboolean
 makes (BackupSchedule *self, BackupKind kind)
 {
+  if (cluster_resource_get_boolean (self->resource, "External"))
+    return FALSE;
   return has (self, "Command") ? kind == BACKUP_KIND_SAVE : has (self, "Repository");
 }
 
@@ -103,7 +106,8 @@ find_next (BackupKind kind, gint64 time, gpointer data)
 static gboolean
 load (BackupSchedule *self, GError **error)
 {
-  g_autofree char *repository = cluster_resource_dup_string (self->resource, "Repository");
+  g_autofree char *repository = 
+    cluster_resource_dup_string (self->resource, has (self, "Command") ? "Command" : "Repository");
   g_autoptr (GVariant) state = NULL;
 
   if (self->is_loaded && self->record.repository == g_str_hash (repository))

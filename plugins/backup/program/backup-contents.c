@@ -171,8 +171,9 @@ add_fact (Survey *self, const char *fact, const char *value, GError **error)
 {
   const char *subject = strchr (fact, ':') != NULL ? strchr (fact, ':') + 1 : "";
 
+  /* A restore must not replace the files of a package. */
   if (g_str_has_prefix (fact, "file:"))
-    add_file (self, LIST_CONFIGURATION, subject);
+    add_file (self, g_regex_match_simple ("^/(lib|usr(?!/local))/", subject, 0, 0) ? LIST_MENTIONS : LIST_CONFIGURATION, subject);
   else if (g_str_has_prefix (fact, "mention:") || g_str_has_prefix (fact, "size:"))
     add_file (self, LIST_MENTIONS, subject);
   else if (g_str_has_prefix (fact, "package:"))

@@ -9,7 +9,15 @@
 static GStrv
 split_sections (const char *text)
 {
-  return g_regex_split_simple ("(?<=\\n)(?=\\[)", text, 0, 0);
+  GStrv sections = g_strsplit (text, "\n[", -1);
+
+  for (guint i = 0; sections[i] != NULL; i++)
+    {
+      g_autofree char *rest = sections[i];
+
+      sections[i] = g_strconcat (i > 0 ? "[" : "", rest, sections[i + 1] != NULL ? "\n" : "", NULL);
+    }
+  return sections;
 }
 
 static gboolean

@@ -86,10 +86,10 @@ check_nodes (BackupRestore *self, GError **error)
       if (commands->len == 0)
         check_accounts (self, here, facts, commands);
       if (commands->len > 0)
-        g_string_append_printf (lacks, "\n  %s: %s", cluster_lookup_text (*node, "Name"), commands->str);
+        g_string_append_printf (lacks, "%s[%s] %s", lacks->len > 0 ? " " : "", cluster_lookup_text (*node, "Name"), commands->str);
     }
   return lacks->len == 0
-         || backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("Packages or accounts are missing. Run these commands, and repeat the restore:%s"), lacks->str);
+         || backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("Packages or accounts are missing. Run the commands on each node, and repeat the restore: %s"), lacks->str);
 }
 
 /* The new addresses replace the old ones in their order. They are always asked for, because the old cluster may still have its own. */

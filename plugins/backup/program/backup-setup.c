@@ -249,11 +249,12 @@ gboolean
 backup_setup_set (BackupTask *task, GError **error)
 {
   GVariant *group = backup_bus_get_group (task, TRUE, error), *before = task->settings;
-  gboolean has_command, has_restic;
+  gboolean is_external, has_command, has_restic;
 
   task->settings = backup_restic_apply_input (task);
-  has_command = *cluster_lookup_text (task->settings, "Command") != '\0';
-  has_restic = !has_command && *cluster_lookup_text (task->settings, "Repository") != '\0';
+  is_external = cluster_lookup_flag (task->settings, "External");
+  has_command = !is_external && *cluster_lookup_text (task->settings, "Command") != '\0';
+  has_restic = !is_external && !has_command && *cluster_lookup_text (task->settings, "Repository") != '\0';
   if (group == NULL || !check_level (task, error) || backup_bus_control (task, BACKUP_TYPE, NULL, "validate", task->settings, error) == NULL)
     return FALSE;
   if (*task->resource == '\0' && find_resource (task, group) != NULL)
@@ -262,6 +263,8 @@ backup_setup_set (BackupTask *task, GError **error)
     backup_task_add (task, "notes", _ ("Record that another tool makes the backups of “%s”"), task->group);
   else if (!plan_backups (task, group, error))
     return FALSE;
+  if (*cluster_lookup_text (before, "Repository") != '\0' && differs (task, before, "Repository"))
+    backup_task_add (task, "warnings", "%s", _ ("The cluster forgets the password of the earlier repository. Its backups need your copy"));
   if (task->is_plan || (has_restic && !open_repository (task, before, error)))
     return task->is_plan;
   if (has_restic && *cluster_lookup_text (task->settings, "Series") == '\0')
