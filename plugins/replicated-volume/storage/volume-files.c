@@ -94,11 +94,11 @@ bind_directory (const VolumeSite *site, const char *key, const char *directory, 
     return FALSE;
   if (!retire (site, directory, path, volume_root_get_serial (site), &problem))
     cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING, "%s", problem->message);
-  volume_locks_prepare_mount (path);
+  if (!volume_locks_cover (path, guard, error))
+    return FALSE;
   /* These flags of statvfs() and mount() have the same values. */
   limits = below.f_flag & (ST_NOSUID | ST_NODEV | ST_NOEXEC);
-  return (mount (guard, path, "tmpfs", MS_RDONLY, "size=4k,mode=0") == 0
-          && mount (source, path, NULL, MS_BIND, NULL) == 0
+  return (mount (source, path, NULL, MS_BIND, NULL) == 0
           && (limits == 0 || mount (NULL, path, NULL, MS_REMOUNT | MS_BIND | limits, NULL) == 0))
          || volume_fail_on_path (error, path);
 }

@@ -5,8 +5,10 @@
 
 G_BEGIN_DECLS
 
-/* Starts a process that ends with @installer. Until then, only the installer and its descendants can open a file below
- * the open @directory for writing. Sets errno if it fails. The caller must have only one thread. */
-[[nodiscard]] gboolean volume_installer_guard (int installer, int directory);
+/* Mounts a copy of the locked directory @path on it, and keeps that copy in the directory @store. Only the process
+ * @installer and its descendants can write to its files, and nobody can after the installer has ended. */
+[[nodiscard]] gboolean volume_installer_mount (int installer, const char *path, const char *store, GError **error);
+gboolean volume_installer_is_mounted (const char *path);
+void volume_installer_unmount (const char *path);
 
 G_END_DECLS

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "cluster-guard.h"
+#include "cluster-run.h"
 #include "volume-directories.h"
 #include "volume-installer.h"
 #include "volume-locks.h"
@@ -24,12 +25,15 @@
 /*
  * A lock is the immutable flag on a directory and on everything in it. Unlike a read-only mount, it holds from the boot
  * on, and the volume is simply mounted on top. The registry has a file for each lock, whose name is the key of the
- * directory and whose content is its path. Several processes use it.
+ * directory and whose content is its path. Beside it is a directory with the files that packages have written. Several
+ * processes use the registry.
  */
 
 #define REGISTRY CLUSTER_GUARD_LOCKS "/replicated-volume"
 #define MUTEX CLUSTER_RUN_DIR "-locks"
 #define INSTALLER MUTEX "/installer"
+#define STORE_SUFFIX "+packages"
+#define REMOVE_TIMEOUT_MS 600000
 #define OPEN_ENTRY (O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
 
 static void
@@ -134,13 +138,13 @@ get_installer (void)
 /* Postfix's sendmail waits forever for a queue in which it cannot create a file, but gives up if the queue is full. The
  * filler is outside the queue, where postsuper cannot delete it. */
 static gboolean
-fill_maildrop (int fd, dev_t device)
+fill_maildrop (const char *directory)
 {
-  g_autofree char *path = g_strdup_printf ("/proc/self/fd/%d/maildrop", fd);
+  g_autofree char *path = g_build_filename (directory, "maildrop", NULL);
   g_autofree char *filler = g_build_filename (path, "filler", NULL), *queue = g_build_filename (path, "queue", NULL);
-  struct stat info;
+  struct stat info, above;
 
-  if (lstat (path, &info) != 0 || !S_ISDIR (info.st_mode) || info.st_dev != device)
+  if (lstat (path, &info) != 0 || !S_ISDIR (info.st_mode) || stat (directory, &above) != 0 || info.st_dev != above.st_dev)
     return TRUE;
   return mount (VOLUME_MAILDROP_SOURCE, path, "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, "nr_blocks=1,mode=700") == 0
          && g_file_set_contents_full (filler, "\n", 1, G_FILE_SET_CONTENTS_NONE, 0600, NULL) && mkdir (queue, 0) == 0
@@ -148,26 +152,38 @@ fill_maildrop (int fd, dev_t device)
          && mount (queue, path, NULL, MS_BIND, NULL) == 0;
 }
 
-/* Only the call that admits the @installer unlocks anything. */
-static gboolean
-renew (int fd, dev_t device, int installer)
+static void
+remove_own_mounts (const char *path)
 {
-  if (get_installer () == 0)
-    return is_flagged (fd) || set_flags (fd, device, TRUE);
-  return installer == 0 || (volume_installer_guard (installer, fd) && set_flags (fd, device, FALSE));
+  g_autofree char *maildrop = g_build_filename (path, "maildrop", NULL);
+
+  volume_installer_unmount (path);
+  for (int i = 0; i < 2; i++)
+    {
+      g_autoptr (MountEntry) entry = mount_table_find_target (maildrop);
+
+      if (entry != NULL && g_strcmp0 (entry->source, VOLUME_MAILDROP_SOURCE) == 0)
+        umount2 (maildrop, MNT_DETACH | UMOUNT_NOFOLLOW);
+    }
 }
 
-/* The directory is opened first, so a volume that is mounted meanwhile cannot get the flags. */
+/* @file is the lock's entry in the registry. The mutex keeps a volume from being mounted meanwhile. */
 static gboolean
-apply (const char *path, int installer, GError **error)
+apply (const char *file, const char *path, int installer, GError **error)
 {
-  AUTO_FD fd = open (path, OPEN_ENTRY);
+  g_autofree char *store = g_strconcat (file, STORE_SUFFIX, NULL);
+  AUTO_FD fd = -1;
   struct stat info;
 
-  if (fd < 0 || is_covered (path) || !has_note (fd))
+  if (installer != 0 || get_installer () == 0)
+    volume_installer_unmount (path);
+  fd = open (path, OPEN_ENTRY);
+  if (fd < 0 || is_covered (path) || volume_installer_is_mounted (path) || !has_note (fd))
     return TRUE;
-  return (fstat (fd, &info) == 0 && renew (fd, info.st_dev, installer) && fill_maildrop (fd, info.st_dev))
-         || volume_fail_on_path (error, path);
+  if (fstat (fd, &info) != 0 || !(is_flagged (fd) || set_flags (fd, info.st_dev, TRUE)))
+    return volume_fail_on_path (error, path);
+  return (installer == 0 || volume_installer_mount (installer, path, store, error))
+         && (fill_maildrop (path) || volume_fail_on_path (error, path));
 }
 
 /* Returns errno. */
@@ -194,7 +210,13 @@ unlock_below_volume (gpointer path)
 static gboolean
 release (const char *file, const char *path, GError **error)
 {
-  volume_locks_prepare_mount (path);
+  g_autofree char *store = g_strconcat (file, STORE_SUFFIX, NULL);
+
+  remove_own_mounts (path);
+  if (g_file_test (store, G_FILE_TEST_EXISTS)
+      && !cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", store) }, REMOVE_TIMEOUT_MS,
+                       NULL, error))
+    return FALSE;
   errno = is_covered (path)
             ? GPOINTER_TO_INT (g_thread_join (g_thread_new ("volume-unlock", unlock_below_volume, (gpointer) path)))
             : unlock (path);
@@ -217,7 +239,7 @@ tend (const char *const *directories, gboolean keeps_all, int installer, GError 
       if (directory == NULL || !g_file_get_contents (file, &path, NULL, NULL))
         continue;
       if (keeps_all || volume_directories_overlap (directories, directory))
-        is_done &= apply (path, installer, is_done ? error : NULL);
+        is_done &= apply (file, path, installer, is_done ? error : NULL);
       else
         is_done &= release (file, path, is_done ? error : NULL);
     }
@@ -228,9 +250,8 @@ tend (const char *const *directories, gboolean keeps_all, int installer, GError 
 
 /* clusterd reads the directory above the registry. */
 static gboolean
-enter (const char *directory, const char *path, GError **error)
+enter (const char *file, const char *path, GError **error)
 {
-  g_autofree char *key = g_uri_escape_string (directory, NULL, TRUE), *file = g_build_filename (REGISTRY, key, NULL);
   g_autofree char *known = NULL;
 
   if (g_file_get_contents (file, &known, NULL, NULL) && g_str_equal (known, path))
@@ -259,23 +280,21 @@ change_installer (int from, int to, GError **error)
 gboolean
 volume_locks_add (const char *directory, const char *path, GError **error)
 {
+  g_autofree char *key = g_uri_escape_string (directory, NULL, TRUE), *file = g_build_filename (REGISTRY, key, NULL);
   AUTO_FD mutex = take_mutex (error);
 
-  return mutex >= 0 && enter (directory, path, error) && apply (path, 0, error);
+  return mutex >= 0 && enter (file, path, error) && apply (file, path, 0, error);
 }
 
-void
-volume_locks_prepare_mount (const char *path)
+gboolean
+volume_locks_cover (const char *path, const char *guard, GError **error)
 {
-  g_autofree char *maildrop = g_build_filename (path, "maildrop", NULL);
+  AUTO_FD mutex = take_mutex (error);
 
-  for (int i = 0; i < 2; i++)
-    {
-      g_autoptr (MountEntry) entry = mount_table_find_target (maildrop);
-
-      if (entry != NULL && g_strcmp0 (entry->source, VOLUME_MAILDROP_SOURCE) == 0)
-        umount2 (maildrop, MNT_DETACH | UMOUNT_NOFOLLOW);
-    }
+  if (mutex < 0)
+    return FALSE;
+  remove_own_mounts (path);
+  return mount (guard, path, "tmpfs", MS_RDONLY, "size=4k,mode=0") == 0 || volume_fail_on_path (error, path);
 }
 
 gboolean

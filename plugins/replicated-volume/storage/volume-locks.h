@@ -10,11 +10,11 @@ G_BEGIN_DECLS
 /* Locks the retired directory @path, to which the configured @directory leads. A volume that covers it is left alone.
  */
 gboolean volume_locks_add (const char *directory, const char *path, GError **error);
-/* Call it before the volume is mounted on @path. */
-void volume_locks_prepare_mount (const char *path);
+/* Mounts an empty, read-only file system with the source @guard on @path, for the volume to be mounted on top. */
+gboolean volume_locks_cover (const char *path, const char *guard, GError **error);
 /* Renews the locks that @directories (nullable) still need, and removes all others, also below a mounted volume. */
 gboolean volume_locks_keep (const char *const *directories, GError **error);
-/* Lifts the locks for the process @pid and its descendants, unless another installer runs. */
+/* Gives the process @pid and its descendants a writable copy of each directory, unless another installer runs. */
 gboolean volume_locks_admit_installer (int pid, GError **error);
 gboolean volume_locks_dismiss_installer (int pid, GError **error);
 
