@@ -9,6 +9,7 @@
 #include "cs-engine.h"
 #include "cs-failback.h"
 #include "cs-fencing.h"
+#include "cs-freeze.h"
 #include "cs-gossip.h"
 #include "cs-harmless.h"
 #include "cs-hearing.h"
@@ -91,12 +92,13 @@ cs_engine_is_shutting_down (CsEngine *self)
   return self->shutdown->is_begun;
 }
 
-/* The service is about to exit and leave its resources running. Withdraws this node's self-fencing promise. */
+/* The service is about to exit and leave its resources running. Withdraws this node's promises to fence and to freeze. */
 void
 cs_engine_withdraw (CsEngine *self, const CsClock *now)
 {
   self->now = *now;
   cs_self_fencing_withdraw (self);
+  cs_freeze_withdraw (self);
 }
 
 /* Whether the resources may outlive the lease without this service: OnLeaseLost or maintenance mode keeps them, or the

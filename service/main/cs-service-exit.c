@@ -2,12 +2,15 @@
 #include "config.h"
 
 #include "cs-database-cluster.h"
+#include "cs-freeze.h"
 #include "cs-service-private.h"
 
 /* Ends the service after the other nodes have been told. */
 
 #define TAKE_LEAVE_MS 2000
 #define LAST_WORDS_MS 200
+#define VOTE_US (3 * G_TIME_SPAN_SECOND)
+#define VOTE_STEP_MS 100
 
 static gboolean
 end_cb (gpointer user_data)
@@ -38,6 +41,18 @@ cs_service_finish (CsService *self, int status)
     self->end_id = g_timeout_add (self->cluster != NULL ? LAST_WORDS_MS : 0, end_cb, self);
 }
 
+static gboolean
+keep_voting_cb (gpointer user_data)
+{
+  CsService *self = user_data;
+
+  if (cs_freeze_needs_vote (self->engine) && g_get_monotonic_time () < self->leaving_until_us)
+    return G_SOURCE_CONTINUE;
+  self->end_id = 0;
+  cs_service_finish (self, self->exit_status);
+  return G_SOURCE_REMOVE;
+}
+
 static void
 took_leave (guint64 index, const GError *error, gpointer user_data)
 {
@@ -45,14 +60,19 @@ took_leave (guint64 index, const GError *error, gpointer user_data)
 
   if (error != NULL)
     g_message ("The other nodes were not told that the cluster service is stopping: %s", error->message);
-  cs_service_finish (self, self->exit_status);
+  self->leaving_until_us = g_get_monotonic_time () + VOTE_US;
+  if (error == NULL && self->end_id == 0 && cs_freeze_needs_vote (self->engine))
+    self->end_id = g_timeout_add (VOTE_STEP_MS, keep_voting_cb, self);
+  else
+    cs_service_finish (self, self->exit_status);
 }
 
 /**
  * cs_service_end:
  * @self: a service
  *
- * Leaves every resource running, tells the other nodes so, for which it waits two seconds at most, then emits `ended`.
+ * Leaves every resource running, tells the other nodes so, for which it waits two seconds at most, then emits `ended`. It stays up to
+ * three seconds longer while another node needs its vote to do the same.
  */
 void
 cs_service_end (CsService *self)

@@ -88,6 +88,7 @@ struct _CsService
   CsOuterCalls outer_calls;
   guint flush_id;          /* source that carries out what the engine decided */
   guint leaving_id;        /* source that ends the service, which leaves its resources running */
+  gint64 leaving_until_us; /* monotonic; the limit of the present wait before that */
   guint wake_id;           /* source of the engine's next timer */
   guint end_id;            /* source that emits `ended` */
   int exit_status;

@@ -3,10 +3,12 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-freeze.h"
 #include "cs-lease-record.h"
 #include "cs-service-private.h"
 
 #define LEAVE_MS 3000
+#define SERVERS_US (10 * G_TIME_SPAN_MINUTE) /* longer than a lease, and less than systemd allows */
 
 /* Between the engine, which knows until when this machine may run, and cluster-watchdog, which sees to it. */
 
@@ -53,10 +55,22 @@ runs_groups (CsService *self)
 }
 
 static gboolean
+is_withdrawn (CsService *self)
+{
+  return !cs_engine_is_counted_on (self->engine) && !cs_freeze_is_withdrawing (self->engine) && !cs_freeze_needs_service (self->engine);
+}
+
+static gboolean
 withdrawn_cb (gpointer user_data)
 {
   CsService *self = user_data;
 
+  if (cs_freeze_needs_service (self->engine) && g_get_monotonic_time () < self->leaving_until_us)
+    {
+      g_message (_("The cluster service waits for a majority, so that its servers can keep running. They are terminated if the lease ends first"));
+      self->leaving_id = g_timeout_add (LEAVE_MS, withdrawn_cb, self);
+      return G_SOURCE_REMOVE;
+    }
   self->leaving_id = 0;
   if (cs_engine_is_counted_on (self->engine))
     g_warning (_("The other nodes could not be told that the cluster service is stopping. The watchdog will reset this "
@@ -72,7 +86,8 @@ withdrawn_cb (gpointer user_data)
  * cs_service_leave:
  * @self: a running service
  *
- * Emits `ended` as soon as the resources may run on without it: nobody counts on this machine's watchdog any more. After three seconds anyway.
+ * Emits `ended` as soon as the resources may run on without it: nobody counts on this machine's watchdog any more. After three seconds anyway,
+ * unless a server still has a deadline: its monitor would freeze it, and nothing would end that.
  */
 void
 cs_service_leave (CsService *self)
@@ -84,7 +99,8 @@ cs_service_leave (CsService *self)
   if (runs_groups (self))
     g_warning (_("Resources keep running unmanaged. To manage them again, run: systemctl start clusterd"));
   cs_engine_withdraw (self->engine, &now);
-  self->leaving_id = g_timeout_add (cs_engine_is_counted_on (self->engine) ? LEAVE_MS : 0, withdrawn_cb, self);
+  self->leaving_until_us = g_get_monotonic_time () + SERVERS_US;
+  self->leaving_id = g_timeout_add (is_withdrawn (self) ? 0 : LEAVE_MS, withdrawn_cb, self);
   cs_service_schedule (self);
 }
 
@@ -94,7 +110,7 @@ cs_service_look_whether_withdrawn (CsService *self)
 {
   if (cs_engine_is_past_lease (self->engine) && cs_lease_record_load_end (self->options.run_dir) != G_MAXINT64)
     cs_lease_record_drop_end (self->options.run_dir);
-  if (self->leaving_id == 0 || cs_engine_is_counted_on (self->engine))
+  if (self->leaving_id == 0 || !is_withdrawn (self))
     return;
   g_source_remove (self->leaving_id);
   self->leaving_id = g_idle_add (withdrawn_cb, self);

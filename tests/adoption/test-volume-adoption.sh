@@ -99,6 +99,21 @@ says 0 '' move wiki n2
 serves 10.77.1.101 n1
 is_guarded n1 wiki || wrong "the unit still starts at boot"
 
+step "clusterd stops on all nodes, last on the primary, and the server continues"
+process=$(process_of_service n2 wiki)
+on n1 systemctl stop clusterd
+on n3 systemctl stop --no-block clusterd
+on n2 systemctl stop clusterd
+# shellcheck disable=SC2016
+within 60 on n2 sh -c 'read -r until _ </run/cluster/lease; [ "$(cut -d . -f 1 /proc/uptime)" -gt $((until / 1000000)) ]'
+serves 10.77.1.101 n1 || wrong "the server is frozen"
+for node in n1 n2 n3; do
+  on $node systemctl start --no-block clusterd
+done
+within 120 are_up n1 n2 n3
+within 120 on n1 sh -c 'cluster status | grep "fails over without fencing"'
+[ "$(process_of_service n2 wiki)" = "$process" ] || wrong "the server was restarted"
+
 step "Corosync hangs on the primary, and its server is frozen before the successor starts"
 process=$(process_of_service n2 wiki)
 on n2 systemctl kill --kill-who=main --signal=STOP corosync

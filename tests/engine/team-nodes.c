@@ -332,8 +332,13 @@ void
 team_stop_service (Team *self, guint number)
 {
   TeamNode *node = &self->nodes[number - 1];
-  CsAction leave = { .transaction = cs_engine_take_leave (node->engine, &self->now) };
+  CsAction leave = { 0 };
 
+  cs_freeze_withdraw (node->engine);
+  while (cs_freeze_is_withdrawing (node->engine))
+    team_run (self, 10);
+  g_assert (!cs_freeze_needs_service (node->engine));
+  leave.transaction = cs_engine_take_leave (node->engine, &self->now);
   g_assert (leave.transaction != NULL);
   team_commit (node, &leave);
   team_run (self, 100);

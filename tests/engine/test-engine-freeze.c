@@ -2,6 +2,10 @@
 #include "config.h"
 
 #include "cs-engine-state.h"
+#include "cs-freeze-promise.h"
+#include "cs-freeze-state.h"
+#include "cs-freeze.h"
+#include "cs-lease.h"
 #include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-safety.h"
@@ -249,6 +253,61 @@ START_TEST (a_stopped_service_freezes_nothing)
 }
 END_TEST
 
+/* The first stop leaves a majority. The second service stays until the primary has withdrawn its promise. */
+START_TEST (all_services_can_stop_together)
+{
+  CsEngine *second;
+
+  begin_volume (NULL);
+  second = team->nodes[2].engine;
+  team->hears_machines = TRUE;
+  ck_assert (!cs_freeze_needs_vote (second));
+  team_stop_service (team, 1);
+  ck_assert (cs_freeze_needs_vote (second));
+  cs_engine_withdraw (team->nodes[1].engine, &team->now);
+  ck_assert (cs_freeze_needs_service (team->nodes[1].engine));
+  team_run (team, 1000);
+  ck_assert (!cs_freeze_needs_vote (second) && !cs_freeze_needs_service (team->nodes[1].engine));
+  team_kill_service (team, 3);
+  team_kill_service (team, 2);
+  team_run (team, 8000);
+  ck_assert (serves (2));
+}
+END_TEST
+
+/* The promise holds, so the server is frozen in time. The service stays until the end of the lease has killed it. */
+START_TEST (a_service_without_a_majority_leaves_no_frozen_server)
+{
+  CsEngine *engine;
+
+  begin_volume (NULL);
+  engine = team->nodes[1].engine;
+  team_disconnect (team, 2);
+  cs_engine_withdraw (engine, &team->now);
+  team_run (team, TAKEOVER_MS);
+  ck_assert (!serves (2) && serves (3) && cs_freeze_needs_service (engine));
+  ck_assert_int_eq (team_monitor (team, 2, "shop")->state, MONITOR_UP);
+  team_run (team, 6000);
+  ck_assert (!cs_freeze_needs_service (engine));
+  ck_assert_int_ne (team_monitor (team, 2, "shop")->state, MONITOR_UP);
+}
+END_TEST
+
+START_TEST (a_withdrawal_ends_the_doubt_about_a_promise)
+{
+  CsEngine *engine;
+
+  begin_volume (NULL);
+  engine = team->nodes[1].engine;
+  g_ptr_array_add (engine->lease->freeze->in_doubt,
+                   g_variant_ref (cs_freeze_get_promise (engine->model, team->nodes[1].id)));
+  team->hears_machines = TRUE;
+  team_stop_service (team, 2);
+  team_run (team, 8000);
+  ck_assert (serves (2));
+}
+END_TEST
+
 START_TEST (a_server_continues_after_a_crash_of_the_service)
 {
   guint64 run;
@@ -326,6 +385,9 @@ main (void)
     a_successor_waits_until_the_servers_are_frozen,
     an_explicit_setting_decides,
     a_stopped_service_freezes_nothing,
+    all_services_can_stop_together,
+    a_service_without_a_majority_leaves_no_frozen_server,
+    a_withdrawal_ends_the_doubt_about_a_promise,
     a_server_continues_after_a_crash_of_the_service,
     an_old_monitor_promises_nothing,
     old_nodes_keep_the_need_for_fencing,

@@ -21,6 +21,7 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-quorum.h"
 #include "cs-run.h"
 #include "cs-safety.h"
 #include "cs-shutdown-state.h"
@@ -371,8 +372,8 @@ cs_freeze_look_at_promise (CsEngine *self)
   g_autofree char *key = NULL;
   CsTransaction *change;
 
-  if (freeze->is_sent || freeze->is_refused || freeze->is_leaving || freeze->renewed_us <= freeze->isolated_us
-      || !self->is_settled || self->shutdown->is_begun || !cs_lease_is_connected (self)
+  if (freeze->is_sent || freeze->is_refused || freeze->renewed_us <= freeze->isolated_us
+      || !self->is_settled || (self->shutdown->is_begun && !freeze->is_leaving) || !cs_lease_is_connected (self)
       || !cs_level_is_reached (self->model, CS_LEVEL_7))
     return;
   wanted = make_promise (self);
@@ -390,10 +391,66 @@ cs_freeze_look_at_promise (CsEngine *self)
   cs_engine_commit_own (self, change, promised, "");
 }
 
-/* The service exits, and its resources run on. Their deadlines end when this node has applied @change. */
+/* The service is about to exit, and its resources run on. Their deadlines end when the withdrawal is committed. */
 void
-cs_freeze_withdraw (CsEngine *self, CsTransaction *change)
+cs_freeze_withdraw (CsEngine *self)
 {
-  if (!is_in_log (self, NULL))
-    set_promise (self, change, NULL);
+  self->lease->freeze->is_leaving = TRUE;
+}
+
+/* Whether the log may still have a promise of this node, and a majority is there to commit its withdrawal. */
+gboolean
+cs_freeze_is_withdrawing (CsEngine *self)
+{
+  return !is_in_log (self, NULL) && cs_lease_is_connected (self) && cs_presence_get_only_node (self) == NULL;
+}
+
+/* Whether a server would stay frozen if the service exited now. The withdrawal or the end of the lease settles that. */
+gboolean
+cs_freeze_needs_service (CsEngine *self)
+{
+  const CsFreezeDeadline *deadline;
+  GHashTableIter iter;
+  gpointer id;
+
+  g_hash_table_iter_init (&iter, self->lease->freeze->deadlines);
+  while (g_hash_table_iter_next (&iter, &id, (gpointer *) &deadline))
+    {
+      CsResource *resource = cs_model_get_resource (self->model, id);
+
+      if (resource != NULL && deadline->until_us != G_MAXINT64
+          && (!self->is_settled || cs_activity_of_resource (resource) != CS_ACTIVITY_NONE)
+          && !(self->lease->is_over && cs_lease_keeps (self, resource->group)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether the exit of this service would take the majority from a primary that has not withdrawn its promise. When all
+ * services are stopped together, that primary is about to do so. */
+gboolean
+cs_freeze_needs_vote (CsEngine *self)
+{
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GHashTable) gone = g_hash_table_new (g_str_hash, g_str_equal);
+  const GPtrArray *clones = get_clones (self);
+  gboolean has_primary = FALSE;
+  CsQuorumCount count;
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      GVariant *promise = cs_freeze_get_promise (self->model, node->id);
+
+      if (node->is_local || !node->is_up || cs_safety_has_left_running (node))
+        g_hash_table_add (gone, node->id);
+      for (guint j = 0; j < clones->len && !g_hash_table_contains (gone, node->id); j++)
+        {
+          CsGroup *clone = cs_model_get_group (self->model, clones->pdata[j]);
+
+          has_primary |= clone != NULL && cs_clone_get_primary (clone, node->id) != NULL
+                         && cs_freeze_read_promise (promise, clone) != 0;
+        }
+    }
+  return has_primary && cs_quorum_judge (self, gone, &count) != CS_QUORUM_HOLDS;
 }

@@ -3,7 +3,6 @@
 
 #include "cs-engine-types.h"
 #include "cs-report.h"
-#include "cs-transaction.h"
 
 G_BEGIN_DECLS
 
@@ -15,6 +14,9 @@ GVariant *cs_freeze_take_deadlines (CsEngine *self);
 void cs_freeze_note_attached (CsEngine *self, const CsReport *report);
 void cs_freeze_look (CsEngine *self);
 void cs_freeze_look_at_promise (CsEngine *self);
-void cs_freeze_withdraw (CsEngine *self, CsTransaction *change);
+void cs_freeze_withdraw (CsEngine *self);
+gboolean cs_freeze_is_withdrawing (CsEngine *self);
+gboolean cs_freeze_needs_service (CsEngine *self);
+gboolean cs_freeze_needs_vote (CsEngine *self);
 
 G_END_DECLS

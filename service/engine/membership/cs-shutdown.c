@@ -12,8 +12,6 @@
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-freeze-state.h"
-#include "cs-freeze.h"
 #include "cs-lease.h"
 #include "cs-migration.h"
 #include "cs-object-keys.h"
@@ -245,13 +243,11 @@ cs_shutdown_take_leave (CsEngine *self)
   CsTransaction *change;
 
   cs_engine_send_record (self);
-  self->lease->freeze->is_leaving = TRUE;
   if (here == NULL || !self->presence->membership->has_quorum
       || !cs_node_is_admitted (here))
     return NULL;
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, here);
   cs_engine_set (change, CS_OBJECT_NODE, here->id, "Ended", g_variant_new_uint64 (here->incarnation));
-  cs_freeze_withdraw (self, change);
   return change;
 }
