@@ -158,7 +158,12 @@ cluster_volume_list_replacement_calls (const ClusterVolumeSource *source,
     }
   calls = g_ptr_array_new_with_free_func (free_call);
   if (peer != NULL && properties != NULL)
-    add_control (calls, CLUSTER_VOLUME_ASK, peer, "check-create", properties);
+    {
+      g_autoptr (GVariantDict) question = g_variant_dict_new (properties);
+
+      g_variant_dict_insert (question, "recorded-address", "s", kept->address);
+      add_control (calls, CLUSTER_VOLUME_ASK, peer, "check-create", g_variant_dict_end (question));
+    }
   g_variant_dict_insert (input, "is-replacement", "b", TRUE);
   g_variant_dict_insert (input, "peer", "s", kept->address);
   g_variant_dict_insert (input, "port", "u", volume->port);

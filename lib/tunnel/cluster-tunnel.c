@@ -47,6 +47,7 @@ struct _ClusterTunnel
   GPtrArray *peers;
   char *plan; /* changes with everything that the device gets */
   char *key;
+  GSocket *listener;
   GError *failure;
   gint64 repair_at;
   gint64 untroubled_at;
@@ -143,7 +144,9 @@ repair (ClusterTunnel *self, const char *const *members, const char *endpoint)
     return;
   g_clear_error (&self->failure);
   key = tunnel_device_apply (&user, &self->failure);
-  self->repair_at = g_get_monotonic_time () + (key != NULL ? REPAIR_INTERVAL : RETRY_INTERVAL);
+  if (key != NULL && self->listener == NULL)
+    self->listener = tunnel_checks_listen (address, &self->failure);
+  self->repair_at = g_get_monotonic_time () + (self->failure == NULL ? REPAIR_INTERVAL : RETRY_INTERVAL);
   if (key == NULL)
     return;
   g_free (self->key);
@@ -168,11 +171,13 @@ test_peers (ClusterTunnel *self)
 {
   g_auto (GStrv) active = cluster_resource_dup_nodes (self->resource, CLUSTER_NODES_ACTIVE);
 
+  if (self->listener != NULL)
+    tunnel_checks_drain (self->listener);
   for (guint i = 0; i < self->peers->len; i++)
     {
       Peer *peer = self->peers->pdata[i];
 
-      peer->answers = tunnel_checks_reach_tcp (peer->base.address, TUNNEL_PORT, PROBE_TIMEOUT_S, self->ending);
+      peer->answers = tunnel_checks_reach_listener (peer->base.address, PROBE_TIMEOUT_S, self->ending);
       if (peer->answers || !g_strv_contains ((const char *const *) active, peer->base.node))
         peer->n_failures = 0;
       else if (++peer->n_failures % FAILURES_MAX == 0)
@@ -268,6 +273,7 @@ rest (ClusterTunnel *self)
   g_atomic_int_set (&self->is_up, FALSE);
   g_clear_pointer (&self->plan, g_free);
   g_clear_pointer (&self->key, g_free);
+  g_clear_object (&self->listener);
   cluster_tunnel_choose (self, FALSE);
   tunnel_device_leave (self->name);
   report (self, NULL);
@@ -288,6 +294,7 @@ run (gpointer data)
       poll (&ending, 1, ids == NULL || tend (self, ids) ? PAUSE_STEADY_MS : PAUSE_MS);
     }
   g_cancellable_release_fd (self->ending);
+  g_clear_object (&self->listener);
   report (self, NULL);
   return NULL;
 }

@@ -22,6 +22,7 @@
 #define KEPT_UNIT "wg-quick@" TUNNEL_INTERFACE ".service"
 #define TABLE "inet cluster-tunnel"
 #define DELETE_TABLE "add table " TABLE "\ndelete table " TABLE "\n"
+#define RECEIPTS "chain receipts {\n type filter hook input priority 500\n%s}\n"
 #define INSIDE "{ \"lo\", \"" TUNNEL_INTERFACE "\" }"
 /* Without the interface, packets must not take the default route. */
 #define DEAD_END "unreachable " TUNNEL_SUBNET
@@ -85,15 +86,15 @@ copy_file (const char *from, const char *to, GError **error)
   return write_file (to, text, 0600, error);
 }
 
-/* A user's file has the lines "user NAME", "port UID PORT" and "pin ADDRESS ENDPOINT". Returns those of all users that
- * begin with @prefix, without it. */
+/* A user's file has the lines "user NAME", "port UID PORT", "peer ADDRESS" and "pin ADDRESS ENDPOINT". Returns those
+ * that begin with @prefix, without it, from all files that match @pattern. */
 static char **
-read_users (const char *prefix)
+read_lines (const char *pattern, const char *prefix)
 {
   g_autoptr (GStrvBuilder) values = g_strv_builder_new ();
   glob_t found = { 0 };
 
-  glob ("{" USERS "," KEPT ".users}/*", GLOB_BRACE, NULL, &found);
+  glob (pattern, GLOB_BRACE, NULL, &found);
   for (gsize i = 0; i < found.gl_pathc; i++)
     {
       g_autofree char *text = read_file (found.gl_pathv[i], NULL);
@@ -105,6 +106,12 @@ read_users (const char *prefix)
     }
   globfree (&found);
   return g_strv_builder_end (values);
+}
+
+static char **
+read_users (const char *prefix)
+{
+  return read_lines ("{" USERS "," KEPT ".users}/*", prefix);
 }
 
 static gboolean
@@ -120,6 +127,7 @@ register_user (const TunnelUser *user, GError **error)
     {
       const TunnelPeer *peer = user->peers->pdata[i];
 
+      g_string_append_printf (text, "peer %s\n", peer->address);
       if (peer->is_pinned)
         g_string_append_printf (text, "pin %s %s\n", peer->address, peer->endpoints[0]);
     }
@@ -150,18 +158,18 @@ static char *
 format_filter (void)
 {
   g_auto (GStrv) ports = read_users ("port ");
+  g_autofree char *receipts = tunnel_checks_format_receipts ();
   GString *text = g_string_new (NULL);
 
   g_string_printf (text,
-                   DELETE_TABLE "table " TABLE " {\n"
+                   DELETE_TABLE "table " TABLE " {\n" RECEIPTS
                                 "chain input {\n type filter hook input priority 500\n"
-                                " ip daddr " TUNNEL_SUBNET " iifname != " INSIDE " drop\n"
-                                " udp dport %u udp length 9 reject\n}\n"
+                                " ip daddr " TUNNEL_SUBNET " iifname != " INSIDE " drop\n}\n"
                                 "chain output {\n type filter hook output priority 500\n"
                                 " ip saddr != " TUNNEL_SUBNET " ip daddr != " TUNNEL_SUBNET " accept\n"
                                 " meta nfproto ipv6 accept\n"
                                 " oifname != " INSIDE " drop\n",
-                   TUNNEL_PORT);
+                   receipts);
   for (guint i = 0; ports[i] != NULL; i++)
     {
       char *rest;
@@ -214,17 +222,41 @@ configure (const TunnelUser *user, GError **error)
          && run (CLUSTER_ARGV ("ip", "-batch", "-"), commands->str, error);
 }
 
+/* A server that was handed back goes on replicating with its peers, also after they have left the cluster. */
+static char **
+list_admitted (const TunnelUser *user)
+{
+  g_autoptr (GStrvBuilder) addresses = g_strv_builder_new ();
+  g_auto (GStrv) kept = read_lines (KEPT ".users/*", "peer ");
+
+  g_strv_builder_addv (addresses, (const char **) user->members);
+  g_strv_builder_addv (addresses, (const char **) kept);
+  return g_strv_builder_end (addresses);
+}
+
 /* Removes evicted nodes, and the keys of earlier boots, which have lost their address to the new key. */
 static gboolean
 remove_strangers (const TunnelUser *user, GError **error)
 {
   g_autofree char *listing = ask (CLUSTER_ARGV ("wg", "show", TUNNEL_INTERFACE, "allowed-ips"), NULL, error);
-  g_auto (GStrv) keys = listing != NULL ? tunnel_rules_list_strangers (listing, user->members) : NULL;
+  g_auto (GStrv) admitted = list_admitted (user);
+  g_auto (GStrv) keys = listing != NULL ? tunnel_rules_list_strangers (listing, (const char *const *) admitted) : NULL;
 
   for (guint i = 0; keys != NULL && keys[i] != NULL; i++)
     if (!run (CLUSTER_ARGV ("wg", "set", TUNNEL_INTERFACE, "peer", keys[i], "remove"), NULL, error))
       return FALSE;
   return keys != NULL;
+}
+
+gboolean
+tunnel_device_send_receipts (GError **error)
+{
+  g_autofree char *receipts = tunnel_checks_format_receipts ();
+  g_autofree char *text = g_strdup_printf ("table " TABLE " {\n" RECEIPTS "}\nflush chain " TABLE " receipts\n"
+                                           "table " TABLE " {\n" RECEIPTS "}\n",
+                                           "", receipts);
+
+  return run (CLUSTER_ARGV ("nft", "-f", "-"), text, error);
 }
 
 char *

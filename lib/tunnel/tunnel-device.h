@@ -26,12 +26,14 @@ typedef struct
   const char *name;
   const char *address; /* this node's, in the tunnel */
   const char *endpoint;
-  const char *const *members; /* the addresses of all nodes of the cluster; other peers are removed */
+  const char *const *members; /* the addresses of all nodes of the cluster; see remove_strangers() */
   GPtrArray *peers;           /* (element-type TunnelPeer) */
   uid_t uid;                  /* besides root and the kernel, this user may use @port in the tunnel */
   guint port;
 } TunnelUser;
 
+/* Lets other nodes test this node's UDP port before the tunnel exists. The rules affect no other traffic. */
+gboolean tunnel_device_send_receipts (GError **error);
 /* Creates or repairs whatever @user needs. Returns the public key. */
 char *tunnel_device_apply (const TunnelUser *user, GError **error);
 /* The last user removes the interface. */

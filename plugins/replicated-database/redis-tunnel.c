@@ -10,6 +10,8 @@
 #include "tunnel-device.h"
 
 #define REQUIRED "required"
+/* The other instances send receipts only when they start too. */
+#define PEERS_WAIT (15 * G_TIME_SPAN_SECOND)
 
 static char *
 dup_attribute (RedisTunnel *self)
@@ -32,7 +34,7 @@ store (RedisTunnel *self, ReplicaServer *server, gboolean is_required, GError **
 
 /* A node that is down is as silent as a firewall, so one answer is enough. */
 static gboolean
-check_ports (ClusterResource *resource, GError **error)
+reach_a_peer (ClusterResource *resource, GError **error)
 {
   g_auto (GStrv) nodes = cluster_resource_dup_nodes (resource, CLUSTER_NODES_ALL);
   const char *closed = NULL;
@@ -49,6 +51,19 @@ check_ports (ClusterResource *resource, GError **error)
       closed = nodes[i];
     }
   return closed == NULL || tunnel_checks_fail_closed (closed, error);
+}
+
+static gboolean
+check_ports (ClusterResource *resource, GError **error)
+{
+  gint64 until = g_get_monotonic_time () + PEERS_WAIT;
+
+  if (!tunnel_device_send_receipts (error))
+    return FALSE;
+  while (g_get_monotonic_time () < until)
+    if (reach_a_peer (resource, NULL))
+      return TRUE;
+  return reach_a_peer (resource, error);
 }
 
 gboolean

@@ -15,6 +15,8 @@
 
 /* How long nothing may be under way. */
 #define IDLE_S 180
+/* How long the tunnel may take to find a network between the two nodes */
+#define TUNNEL_US (45 * G_TIME_SPAN_SECOND)
 
 static gboolean
 is_imported (CsAdoption *self)
@@ -42,6 +44,9 @@ watch_part (CsAdoption *self, CsResource *part)
   if (part->state == CS_RESOURCE_ONLINE_PENDING || part->state == CS_RESOURCE_OFFLINE_PENDING
       || (part->figures != NULL && g_variant_lookup (part->figures, "import-percent", "u", &percent) && percent < 100))
     self->since_us = g_get_monotonic_time ();
+  /* A firewall on the tunnel's interface shows only now. Until the copies have connected, no import begins. */
+  if (failure == NULL && g_get_monotonic_time () - self->since_us >= TUNNEL_US && !is_imported (self))
+    failure = cs_resource_find_degradation (part, "tunnel");
   if (failure == NULL && part->state == CS_RESOURCE_FAILED)
     failure = part->detail != NULL ? part->detail : _ ("no reason was given");
   if (failure == NULL)

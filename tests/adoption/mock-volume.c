@@ -5,8 +5,8 @@
 #include "cluster-resource-health.h"
 
 /* Stands in for replicated-volume in containers, which have no DRBD. The "volume" is a directory in /shared, its nodes
- * are n1 and n2, and each of its directories is a folder there. The files /shared/slow, fail-copy and fail-last-pass
- * steer an import. The pool "full" is refused, and a replacement only writes its input to /shared/replaced. */
+ * are n1 and n2, and each of its directories is a folder there. The files /shared/slow, fail-tunnel, fail-copy and
+ * fail-last-pass steer an import. The pool "full" is refused, and a replacement only writes its input to /shared/replaced. */
 
 static const ClusterPropertySpec properties[] = {
   { "VolumeName", "s", "''", 0, 0, NULL, NULL, 0, "Name" },
@@ -53,6 +53,11 @@ is_alive (ClusterResource *resource, GError **error)
 
   if (is_source)
     cluster_resource_set_attribute (resource, "", key, record, CLUSTER_ATTRIBUTE_PERMANENT, NULL);
+  if (exists ("/shared/fail-tunnel"))
+    {
+      cluster_resource_set_degraded (resource, "tunnel", "Run: ufw allow in on cluster-wg", NULL);
+      return TRUE;
+    }
   cluster_resource_set_figures (
     resource, is_ready ? g_variant_new_parsed ("{'imported': <true>, 'synchronous': <true>}")
                        : g_variant_new_parsed ("{'imported': <false>, 'import-percent': <%u>}", is_copied ? 100 : 40));

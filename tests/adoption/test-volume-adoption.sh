@@ -58,8 +58,11 @@ says 5 'Name one other node' "${adopt[@]}" --second-node=n1
 says 5 'n9.* cannot hold' "${adopt[@]}" --second-node=n9
 says 5 'not clear which node' group create wiki --template=service --set={unit=wiki,storage-type=replicated,size=1G,directory=/srv/wiki}
 
-step "a first copy that fails or is canceled does not interrupt the server"
-touch "$shared/fail-copy"
+step "a blocked tunnel, and a first copy that fails or is canceled, do not interrupt the server"
+touch "$shared/fail-tunnel"
+says 7 'was undone.*ufw allow in on cluster-wg' "${adopt[@]}"
+check_undone
+mv "$shared/fail-tunnel" "$shared/fail-copy"
 says 7 'was undone.*first copy has failed' "${adopt[@]}"
 check_undone
 mv "$shared/fail-copy" "$shared/slow"

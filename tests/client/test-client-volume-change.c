@@ -59,7 +59,7 @@ static void
 assert_calls (GPtrArray *calls, const char *expected)
 {
   static const char *const phases[] = { "ask", "check", "change", "await" };
-  static const char *const keys[] = { "Size", "new-node", "node", "peer", "pool", "port" };
+  static const char *const keys[] = { "Size", "new-node", "node", "peer", "pool", "port", "recorded-address" };
   g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < calls->len; i++)
@@ -116,11 +116,11 @@ END_TEST
 START_TEST (a_copy_is_replaced_in_place_or_moves)
 {
   assert_calls (replace (RECORD, "a", "a", NULL, NULL),
-                "ask /b check-create Size='1G'\n"
+                "ask /b check-create Size='1G' recorded-address='10.0.0.2'\n"
                 "check /a check-pool Size='1G' node='a' peer='10.0.0.2' pool='vg0' port=7701\n"
                 "change /data replace new-node='a' node='a'\n");
   assert_calls (replace (RECORD, "b", "c", "vg2", NULL),
-                "ask /a check-create Size='1G'\n"
+                "ask /a check-create Size='1G' recorded-address='10.0.0.1'\n"
                 "check /c check-pool Size='1G' node='c' peer='10.0.0.1' pool='vg2' port=7701\n"
                 "change / SetAttribute('c', 'volume-pool', 'vg2')\n"
                 "change /data replace new-node='c' node='b'\n"
@@ -132,7 +132,7 @@ END_TEST
 START_TEST (the_old_node_may_have_left_the_cluster)
 {
   assert_calls (replace ("node0=gone node1=a address1=10.0.0.1", "gone", "b", NULL, NULL),
-                "ask /a check-create Size='1G'\n"
+                "ask /a check-create Size='1G' recorded-address='10.0.0.1'\n"
                 "check /b check-pool Size='1G' node='b' peer='10.0.0.1' pool='vg1' port=0\n"
                 "change /data replace new-node='b' node='gone'\n");
 }

@@ -132,6 +132,8 @@ test('file-system-durability', executable('test-file-system-durability', 'test-f
   include_directories: root_inc, dependencies: module_host_dep), suite: ['plugins', 'tier2'], env: type_env, depends: modules, timeout: 300)
 test('tunnel', executable('test-tunnel', 'test-tunnel.c', include_directories: root_inc, dependencies: [cluster_tunnel_dep, check_dep]),
   suite: 'plugins', env: test_env)
+test('tunnel-device', executable('test-tunnel-device', 'test-tunnel-device.c', include_directories: root_inc, dependencies: [cluster_tunnel_dep, check_dep]),
+  suite: 'plugins', env: test_env, timeout: 120)
 test('volume-port', executable('test-volume-port', 'test-volume-port.c', include_directories: root_inc,
   dependencies: [module_host_dep, volume_storage_dep]), suite: 'plugins', env: test_env)
 test('volume-pool-file', executable('test-volume-pool-file', 'test-volume-pool-file.c', 'mount-fixture.c', include_directories: root_inc,

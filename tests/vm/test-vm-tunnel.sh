@@ -59,6 +59,9 @@ try_refusals ()
   on n1 mv /usr/bin/wg.away /usr/bin/wg
   is_refused 'ufw allow 5414/udp' create_volume
   open_port n2
+  on n2 nft 'table inet site { chain input { type filter hook input priority 0; udp dport 5414 reject; }; }'
+  is_refused 'ufw allow 5414/udp' create_volume
+  open_port n2
   [ -z "$(on n1 cluster group list --no-legend)" ] || wrong "a refused command has changed something"
 }
 

@@ -70,7 +70,7 @@ volume_subnet_find_source (const char *address)
 gboolean
 volume_subnet_check_link (GVariant *input, GVariantDict *reply, GError **error)
 {
-  const char *network = "", *peer = NULL;
+  const char *network = "", *peer = "", *recorded = NULL;
   g_autofree char *address = NULL;
   gboolean is_encrypted;
   guint32 port = 0;
@@ -81,15 +81,17 @@ volume_subnet_check_link (GVariant *input, GVariantDict *reply, GError **error)
     g_variant_dict_insert (reply, "address", "s", address);
   else if (*network != '\0')
     return FALSE;
-  if (!g_variant_lookup (input, "peer", "&s", &peer))
-    return TRUE;
+  g_variant_lookup (input, "peer", "&s", &peer);
+  g_variant_lookup (input, "recorded-address", "&s", &recorded);
   /* A replacement has the peer's address from the record, and learns the one outside the tunnel from the peer. */
   if (!g_variant_lookup (input, "is-encrypted", "b", &is_encrypted))
-    is_encrypted = tunnel_rules_is_address (peer);
+    is_encrypted = tunnel_rules_is_address (peer) || tunnel_rules_is_address (recorded);
   if (tunnel_rules_is_address (peer) && !g_variant_lookup (input, "address", "&s", &peer))
     peer = "";
+  /* The peer is asked first, so it sends receipts by the time that this node tests its port. */
   if (is_encrypted)
-    return tunnel_checks_find_software (error) && (*peer == '\0' || tunnel_checks_reach_udp (peer, error));
+    return tunnel_checks_find_software (error) && tunnel_device_send_receipts (error)
+           && (*peer == '\0' || tunnel_checks_reach_udp (peer, error));
   return *peer == '\0' || !g_variant_lookup (input, "port", "u", &port)
          || tunnel_checks_reach_tcp (peer, port, CONNECT_TIMEOUT_S, NULL)
          || volume_fail (
