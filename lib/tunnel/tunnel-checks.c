@@ -166,13 +166,15 @@ tunnel_checks_reach_tcp (const char *address, guint port, guint timeout_s, GCanc
 GSocket *
 tunnel_checks_listen (const char *address, GError **error)
 {
-  g_autoptr (GSocket) listener = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, error);
+  g_autoptr (GSocket) listener =
+    g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, error);
 
   if (listener == NULL)
     return NULL;
   g_socket_set_blocking (listener, FALSE);
   g_socket_set_listen_backlog (listener, SOMAXCONN);
-  return bind_shared (listener, address, error) && g_socket_listen (listener, error) ? g_steal_pointer (&listener) : NULL;
+  return bind_shared (listener, address, error) && g_socket_listen (listener, error) ? g_steal_pointer (&listener)
+                                                                                     : NULL;
 }
 
 void

@@ -162,8 +162,7 @@ format_filter (void)
   GString *text = g_string_new (NULL);
 
   g_string_printf (text,
-                   DELETE_TABLE "table " TABLE " {\n" RECEIPTS
-                                "chain input {\n type filter hook input priority 500\n"
+                   DELETE_TABLE "table " TABLE " {\n" RECEIPTS "chain input {\n type filter hook input priority 500\n"
                                 " ip daddr " TUNNEL_SUBNET " iifname != " INSIDE " drop\n}\n"
                                 "chain output {\n type filter hook output priority 500\n"
                                 " ip saddr != " TUNNEL_SUBNET " ip daddr != " TUNNEL_SUBNET " accept\n"

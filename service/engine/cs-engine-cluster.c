@@ -92,7 +92,7 @@ cs_engine_is_shutting_down (CsEngine *self)
   return self->shutdown->is_begun;
 }
 
-/* The service is about to exit and leave its resources running. Withdraws this node's promises to fence and to freeze. */
+/* The service is about to exit and leave its resources running. Withdraws the promises to fence and freeze. */
 void
 cs_engine_withdraw (CsEngine *self, const CsClock *now)
 {

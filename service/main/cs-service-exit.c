@@ -71,8 +71,8 @@ took_leave (guint64 index, const GError *error, gpointer user_data)
  * cs_service_end:
  * @self: a service
  *
- * Leaves every resource running, tells the other nodes so, for which it waits two seconds at most, then emits `ended`. It stays up to
- * three seconds longer while another node needs its vote to do the same.
+ * Leaves every resource running, tells the other nodes so, for which it waits two seconds at most, then emits `ended`.
+ * It stays up to three seconds longer while another node needs its vote to do the same.
  */
 void
 cs_service_end (CsService *self)

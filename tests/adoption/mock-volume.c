@@ -6,7 +6,8 @@
 
 /* Stands in for replicated-volume in containers, which have no DRBD. The "volume" is a directory in /shared, its nodes
  * are n1 and n2, and each of its directories is a folder there. The files /shared/slow, fail-tunnel, fail-copy and
- * fail-last-pass steer an import. The pool "full" is refused, and a replacement only writes its input to /shared/replaced. */
+ * fail-last-pass steer an import. The pool "full" is refused, and a replacement only writes its input to
+ * /shared/replaced. */
 
 static const ClusterPropertySpec properties[] = {
   { "VolumeName", "s", "''", 0, 0, NULL, NULL, 0, "Name" },

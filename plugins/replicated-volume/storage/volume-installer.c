@@ -22,7 +22,8 @@
  * dpkg shares its mount namespace with everybody, and the immutable flag cannot tell its scripts from other writers.
  * So the directory stays locked, and a copy is mounted on top. overlayfs serves only to make that copy a file system of
  * its own: no file can be renamed or linked into it, and one mark of fanotify(7) sees every open in it, also in new
- * subdirectories and other mount namespaces. The locked directory is not the lower layer, which would pass on its flags.
+ * subdirectories and other mount namespaces. The locked directory is not the lower layer, which would pass on its
+ * flags.
  */
 
 #define SOURCE "cluster-standby-packages"
@@ -168,9 +169,9 @@ volume_installer_mount (int installer, const char *path, const char *store, GErr
   if (!update_copy (path, store, error))
     return FALSE;
   root = create_mount (path, store);
-  is_done = (root >= 0 && start_guard (root, installer)
-             && move_mount (root, "", AT_FDCWD, path, MOVE_MOUNT_F_EMPTY_PATH) == 0)
-            || volume_fail_on_path (error, path);
+  is_done =
+    (root >= 0 && start_guard (root, installer) && move_mount (root, "", AT_FDCWD, path, MOVE_MOUNT_F_EMPTY_PATH) == 0)
+    || volume_fail_on_path (error, path);
   if (root >= 0)
     close (root);
   return is_done;

@@ -144,7 +144,8 @@ fill_maildrop (const char *directory)
   g_autofree char *filler = g_build_filename (path, "filler", NULL), *queue = g_build_filename (path, "queue", NULL);
   struct stat info, above;
 
-  if (lstat (path, &info) != 0 || !S_ISDIR (info.st_mode) || stat (directory, &above) != 0 || info.st_dev != above.st_dev)
+  if (lstat (path, &info) != 0 || !S_ISDIR (info.st_mode) || stat (directory, &above) != 0
+      || info.st_dev != above.st_dev)
     return TRUE;
   return mount (VOLUME_MAILDROP_SOURCE, path, "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, "nr_blocks=1,mode=700") == 0
          && g_file_set_contents_full (filler, "\n", 1, G_FILE_SET_CONTENTS_NONE, 0600, NULL) && mkdir (queue, 0) == 0
@@ -214,8 +215,8 @@ release (const char *file, const char *path, GError **error)
 
   remove_own_mounts (path);
   if (g_file_test (store, G_FILE_TEST_EXISTS)
-      && !cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", store) }, REMOVE_TIMEOUT_MS,
-                       NULL, error))
+      && !cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", store) },
+                       REMOVE_TIMEOUT_MS, NULL, error))
     return FALSE;
   errno = is_covered (path)
             ? GPOINTER_TO_INT (g_thread_join (g_thread_new ("volume-unlock", unlock_below_volume, (gpointer) path)))

@@ -372,8 +372,8 @@ cs_freeze_look_at_promise (CsEngine *self)
   g_autofree char *key = NULL;
   CsTransaction *change;
 
-  if (freeze->is_sent || freeze->is_refused || freeze->renewed_us <= freeze->isolated_us
-      || !self->is_settled || (self->shutdown->is_begun && !freeze->is_leaving) || !cs_lease_is_connected (self)
+  if (freeze->is_sent || freeze->is_refused || freeze->renewed_us <= freeze->isolated_us || !self->is_settled
+      || (self->shutdown->is_begun && !freeze->is_leaving) || !cs_lease_is_connected (self)
       || !cs_level_is_reached (self->model, CS_LEVEL_7))
     return;
   wanted = make_promise (self);
