@@ -16,6 +16,8 @@ gboolean cluster_process_tree_delegate (uid_t            uid,
                                         GError         **error);
 void     cluster_process_tree_signal   (ClusterResource *resource, int signal_number);
 void     cluster_process_set_units     (ClusterResource *resource, const char *const *names);
+void     cluster_process_set_scopes    (ClusterResource *resource, const char *const *names);
+void     cluster_process_set_watched   (ClusterResource *resource, const char *const *pids);
 void     cluster_process_signal_servers (ClusterResource *resource, int signal_number, GHashTable *signaled);
 void     cluster_process_signal_containers (const char *const *paths, int signal_number, GHashTable *signaled);
 guint    cluster_process_reap_orphans  (void);

@@ -3,6 +3,10 @@
 
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
 
 #include "cluster-proc-mounts.h"
 #include "cluster-process-cgroup.h"
@@ -11,9 +15,13 @@
 /* Finds the processes that serve for a resource outside its process tree. Nothing here waits for another process or for
  * a disk, so a monitor can freeze them in time. */
 
-/* Resource ID -> the names of its systemd units */
+#define NOTIFY_SOCKET "/run/systemd/notify"
+
+/* Each table has a list of strings for a resource ID. */
 static GHashTable *units;
-static GMutex units_lock;
+static GHashTable *scopes;
+static GHashTable *watched;
+static GMutex tables_lock;
 
 static void
 signal_one (pid_t pid, int signal_number, GHashTable *signaled)
@@ -48,12 +56,70 @@ walk_slice (const char *directory, const char *const *names, GArray *pids)
     }
 }
 
-static char **
-dup_units (ClusterResource *resource)
+static void
+set_list (GHashTable **table, ClusterResource *resource, const char *const *list)
 {
-  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&units_lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&tables_lock);
 
-  return units != NULL ? g_strdupv (g_hash_table_lookup (units, cluster_resource_get_id (resource))) : NULL;
+  if (*table == NULL)
+    *table = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_strfreev);
+  if (list != NULL)
+    g_hash_table_insert (*table, g_strdup (cluster_resource_get_id (resource)), g_strdupv ((char **) list));
+  else
+    g_hash_table_remove (*table, cluster_resource_get_id (resource));
+}
+
+/* Joins the lists of @resource in two tables. @second may be NULL. */
+static char **
+dup_lists (ClusterResource *resource, GHashTable *const *first, GHashTable *const *second)
+{
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&tables_lock);
+  GHashTable *tables[] = { *first, second != NULL ? *second : NULL };
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (tables); i++)
+    if (tables[i] != NULL && g_hash_table_contains (tables[i], cluster_resource_get_id (resource)))
+      g_strv_builder_addv (all, g_hash_table_lookup (tables[i], cluster_resource_get_id (resource)));
+  return g_strv_builder_end (all);
+}
+
+/* Like `systemd-notify --pid`. sd_pid_notify() would need the socket in the environment, and can block. */
+static void
+feed_watchdog (pid_t pid)
+{
+  char text[] = "WATCHDOG=1";
+  alignas (struct cmsghdr) char control[CMSG_SPACE (sizeof (struct ucred))] = { 0 };
+  struct sockaddr_un address = { AF_UNIX, NOTIFY_SOCKET };
+  struct iovec content = { text, strlen (text) };
+  const struct msghdr message = { .msg_name = &address,
+                                  .msg_namelen = sizeof address,
+                                  .msg_iov = &content,
+                                  .msg_iovlen = 1,
+                                  .msg_control = control,
+                                  .msg_controllen = sizeof control };
+  struct cmsghdr *header = CMSG_FIRSTHDR (&message);
+  int fd = socket (AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+
+  if (fd < 0)
+    return;
+  header->cmsg_level = SOL_SOCKET;
+  header->cmsg_type = SCM_CREDENTIALS;
+  header->cmsg_len = CMSG_LEN (sizeof (struct ucred));
+  memcpy (CMSG_DATA (header), &(struct ucred){ pid, getuid (), getgid () }, sizeof (struct ucred));
+  sendmsg (fd, &message, MSG_NOSIGNAL);
+  close (fd);
+}
+
+/* A stopped process cannot answer its unit's watchdog, and systemd would kill it. */
+static void
+feed_watchdogs (ClusterResource *resource, const GArray *stopped)
+{
+  g_auto (GStrv) pids = dup_lists (resource, &watched, NULL);
+
+  for (guint i = 0; pids[i] != NULL; i++)
+    for (guint j = 0; j < stopped->len; j++)
+      if (g_array_index (stopped, pid_t, j) == strtol (pids[i], NULL, 10))
+        feed_watchdog (g_array_index (stopped, pid_t, j));
 }
 
 static struct libmnt_fs *
@@ -87,18 +153,30 @@ is_container_on (const GPtrArray *mounts, const GPtrArray *host, const char *con
 }
 
 /* Makes the systemd units with these @names (nullable) the servers of @resource, in place of earlier ones. A name may
- * have the wildcard `*`. */
+ * have the wildcard `*`. NULL also ends the effect of the next two functions. */
 void
 cluster_process_set_units (ClusterResource *resource, const char *const *names)
 {
-  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&units_lock);
-
-  if (units == NULL)
-    units = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_strfreev);
+  set_list (&units, resource, names);
   if (names != NULL)
-    g_hash_table_insert (units, g_strdup (cluster_resource_get_id (resource)), g_strdupv ((char **) names));
-  else
-    g_hash_table_remove (units, cluster_resource_get_id (resource));
+    return;
+  set_list (&scopes, resource, NULL);
+  set_list (&watched, resource, NULL);
+}
+
+/* The same for the units of its containers, which change at other times. */
+void
+cluster_process_set_scopes (ClusterResource *resource, const char *const *names)
+{
+  set_list (&scopes, resource, names);
+}
+
+/* @pids are the main processes of those units that have WatchdogSec. Each SIGSTOP for the servers feeds their
+ * watchdogs. */
+void
+cluster_process_set_watched (ClusterResource *resource, const char *const *pids)
+{
+  set_list (&watched, resource, pids);
 }
 
 /* Signals the process tree of @resource and its units. The IDs of the units' processes join the set @signaled
@@ -106,8 +184,8 @@ cluster_process_set_units (ClusterResource *resource, const char *const *names)
 void
 cluster_process_signal_servers (ClusterResource *resource, int signal_number, GHashTable *signaled)
 {
-  g_auto (GStrv) names = dup_units (resource);
-  g_autofree char *root = names != NULL ? cluster_process_cgroup_dup_root () : NULL;
+  g_auto (GStrv) names = dup_lists (resource, &units, &scopes);
+  g_autofree char *root = names[0] != NULL ? cluster_process_cgroup_dup_root () : NULL;
 
   /* The second round finds the children that were forked during the first. */
   for (guint round = 0; round < 2; round++)
@@ -119,6 +197,8 @@ cluster_process_signal_servers (ClusterResource *resource, int signal_number, GH
       cluster_process_tree_signal (resource, signal_number);
       for (guint i = 0; i < pids->len; i++)
         signal_one (g_array_index (pids, pid_t, i), signal_number, signaled);
+      if (round == 1 && signal_number == SIGSTOP)
+        feed_watchdogs (resource, pids);
     }
 }
 

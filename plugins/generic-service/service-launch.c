@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-process-private.h"
 #include "cluster-resource-health.h"
+#include "service-application.h"
 #include "service-bus.h"
 #include "service-claim.h"
 #include "service-compose-stray.h"
@@ -310,6 +311,7 @@ service_launch (ClusterResource *resource, const char *unit, gboolean *is_starte
   if (!starts_others && !check_has_instance (family->pdata[0], error))
     return NULL;
   set_servers (resource, family);
+  service_application_prepare_freeze (resource, family);
   service_order_before_cluster (family);
   start_reloaders (family->pdata[0]);
   return g_steal_pointer (&vital);

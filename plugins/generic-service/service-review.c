@@ -131,7 +131,7 @@ service_review (ClusterResource *resource, ClusterReview *review)
       cluster_review_set_unknown (review, error->message);
       return;
     }
-  service_application_review (family, review);
+  service_application_review (resource, family, review);
   service_cron_review (resource, review);
   service_job_review (family->pdata[0], review);
   if (cluster_review_is_running (review))

@@ -110,12 +110,54 @@ on n2 systemctl stop clusterd
 # shellcheck disable=SC2016
 within 60 on n2 sh -c 'read -r until _ </run/cluster/lease; [ "$(cut -d . -f 1 /proc/uptime)" -gt $((until / 1000000)) ]'
 serves 10.77.1.101 n1 || wrong "the server is frozen"
+# The next step suspends clusterd for longer than its own watchdog allows.
+on n2 sh -ec 'mkdir -p /run/systemd/system/clusterd.service.d
+  printf "[Service]\nWatchdogSec=0\n" >/run/systemd/system/clusterd.service.d/zz-patient.conf; systemctl daemon-reload'
 for node in n1 n2 n3; do
   on $node systemctl start --no-block clusterd
 done
 within 120 are_up n1 n2 n3
 within 120 on n1 sh -c 'cluster status | grep "fails over without fencing"'
 [ "$(process_of_service n2 wiki)" = "$process" ] || wrong "the server was restarted"
+
+step "a freeze includes a container without the volume, and does not expire a unit's watchdog"
+cat >"$shared/docker" <<'END'
+#!/bin/sh
+case $* in
+  *up*) systemd-run --scope --unit=docker-c0ffee sleep infinity &
+        until systemctl --quiet is-active docker-c0ffee.scope; do sleep 0.1; done ;;
+  *down) systemctl kill --signal=KILL docker-c0ffee.scope || true ;;
+  ps*) ! systemctl --quiet is-active docker-c0ffee.scope || echo c0ffee ;;
+  container*) echo '[{"Id": "c0ffee", "State": {"Status": "running"}, "Config": {"Labels": {"com.docker.compose.project": "app"}}}]' ;;
+esac
+END
+on n2 sh -ec "install /shared/docker /usr/local/bin/; cd /etc/systemd/system
+  printf '%s\n' [Service] Type=oneshot RemainAfterExit=yes 'ExecStart=docker compose -p app up -d' \
+    'ExecStop=docker compose -p app down' >stack.service
+  printf '%s\n' [Service] WatchdogSec=4 'ExecStart=busybox sh -c \"while :; do systemd-notify WATCHDOG=1; sleep 0.5; done\"' \
+    NotifyAccess=all >watched.service; systemctl daemon-reload"
+for unit in stack watched; do
+  on n1 cluster resource create $unit --group wiki --type generic-service ServiceName=$unit PrimaryOnly=yes SafeWithoutFencing=auto
+done
+on n1 cluster online wiki
+on n1 cluster group hold wiki
+watched=$(process_of_service n2 watched)
+# shellcheck disable=SC2016
+container=$(on n2 sh -c 'for pid in $(pgrep -x sleep); do ! grep -qs docker-c0ffee /proc/$pid/cgroup || echo $pid; done')
+# The node resumes clusterd itself, before its lease ends.
+# shellcheck disable=SC2016
+on n2 timeout 60 sh -ec 'service=$(systemctl show --value -p MainPID clusterd); kill -STOP "$service"
+  until grep -q "^State:.T" "/proc/$1/status"; do sleep 0.1; done
+  sleep 4.5; kill -CONT "$service"' - "$container"
+within 60 on n2 grep -q '^State:.S' "/proc/$container/status"
+within 120 are_up n1 n2 n3
+[ "$(process_of_service n2 watched)" = "$watched" ] || wrong "the unit's watchdog has expired"
+on n1 cluster group release wiki
+for unit in stack watched; do
+  on n1 cluster resource offline $unit
+  on n1 cluster resource delete $unit --yes
+done
+within 120 on n1 sh -c 'cluster status | grep "fails over without fencing"'
 
 step "Corosync hangs on the primary, and its server is frozen before the successor starts"
 process=$(process_of_service n2 wiki)

@@ -3,4 +3,5 @@
 
 #include "cluster-review.h"
 
-void service_application_review (GPtrArray *family, ClusterReview *review);
+void service_application_prepare_freeze (ClusterResource *resource, GPtrArray *family);
+void service_application_review (ClusterResource *resource, GPtrArray *family, ClusterReview *review);

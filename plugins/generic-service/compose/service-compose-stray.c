@@ -12,24 +12,6 @@
  * their mounts do not follow when the group's storage arrives. They are stopped and not removed: a start mounts
  * everything again, and only the container knows its anonymous volumes. */
 
-/* Whether the unit's command names @service, or no service. Another unit may start the project's other services. */
-static gboolean
-is_selected (const ServiceCompose *stack, const char *service)
-{
-  static const char *const with_value[] = { "-t",      "--attach",  "--exit-code-from", "--no-attach", "--pull",
-                                            "--scale", "--timeout", "--wait-timeout",   NULL };
-  gboolean has_selection = FALSE;
-
-  for (char **word = stack->selection; *word != NULL; word++)
-    if (g_strv_contains (with_value, *word) && word[1] != NULL)
-      word++;
-    else if (g_str_equal (*word, service))
-      return TRUE;
-    else
-      has_selection |= g_ascii_isalnum (**word) && strchr (*word, '>') == NULL;
-  return !has_selection;
-}
-
 /* Returns the names of the running containers. An engine that refuses to answer is not running, and has none. */
 static GPtrArray *
 list_running (const ServiceCompose *stack, GError **error)
@@ -50,7 +32,7 @@ list_running (const ServiceCompose *stack, GError **error)
 
       if ((service_compose_get_number (container, "State/Running")
            || service_compose_get_number (container, "State/Paused"))
-          && is_selected (stack, service_compose_get_text (container, SERVICE_COMPOSE_LABEL "service")))
+          && service_compose_is_selected (stack, service_compose_get_text (container, SERVICE_COMPOSE_LABEL "service")))
         g_ptr_array_add (names, (gpointer) (name + (*name == '/')));
     }
   return names;

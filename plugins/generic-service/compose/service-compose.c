@@ -265,6 +265,24 @@ service_compose_ask (const ServiceCompose *self, const char *const *argv, GError
   return service_context_ask (&context, argv, error);
 }
 
+/* Whether the unit's command names @service, or no service. Another unit may start the project's other services. */
+gboolean
+service_compose_is_selected (const ServiceCompose *stack, const char *service)
+{
+  static const char *const with_value[] = { "-t",      "--attach",  "--exit-code-from", "--no-attach", "--pull",
+                                            "--scale", "--timeout", "--wait-timeout",   NULL };
+  gboolean has_selection = FALSE;
+
+  for (char **word = stack->selection; *word != NULL; word++)
+    if (g_strv_contains (with_value, *word) && word[1] != NULL)
+      word++;
+    else if (g_str_equal (*word, service))
+      return TRUE;
+    else
+      has_selection |= g_ascii_isalnum (**word) && strchr (*word, '>') == NULL;
+  return !has_selection;
+}
+
 /* @path is like "State/Status". Returns an empty string if there is no such text. */
 const char *
 service_compose_get_text (JsonNode *container, const char *path)

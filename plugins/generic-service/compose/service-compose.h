@@ -26,6 +26,7 @@ typedef struct
 ServiceCompose *service_compose_read (const ServiceMember *unit);
 void service_compose_free (ServiceCompose *self);
 char *service_compose_ask (const ServiceCompose *self, const char *const *argv, GError **error);
+gboolean service_compose_is_selected (const ServiceCompose *stack, const char *service);
 const char *service_compose_get_text (JsonNode *container, const char *path);
 gint64 service_compose_get_number (JsonNode *container, const char *path);
 
