@@ -152,11 +152,12 @@ create_mount (const char *path, const char *store)
 static gboolean
 update_copy (const char *path, const char *store, GError **error)
 {
+  static const char exclusion[] = "--exclude=/" VOLUME_ORIGINALS_SUFFIX "*";
   g_autofree char *from = g_strconcat (path, "/", NULL), *to = g_build_filename (store, "upperdir", NULL);
 
   return (g_mkdir_with_parents (store, 0700) == 0 || volume_fail_on_path (error, store))
          && cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rsync", "--archive", "--update", "--one-file-system",
-                                                              "--exclude=/" VOLUME_ORIGINALS_SUFFIX "*", from, to) },
+                                                              exclusion, from, to) },
                          COPY_TIMEOUT_MS, NULL, error);
 }
 
