@@ -60,7 +60,9 @@ remove_guards (const VolumeSite *site)
 static gboolean
 retire (const VolumeSite *site, const char *directory, const char *path, guint64 serial, GError **error)
 {
-  if (!volume_originals_retire (site, path, serial, error))
+  /* After a restore, it still has the lock of the earlier volume. */
+  if ((!volume_originals_are_retired (path, serial) && !volume_locks_remove (directory, error))
+      || !volume_originals_retire (site, path, serial, error))
     g_prefix_error (error, _ ("a server on this node could serve outdated files: "));
   else if (!volume_locks_add (directory, path, error))
     g_prefix_error (error, _ ("the volume will hide files that are written here, because the lock has failed: "));

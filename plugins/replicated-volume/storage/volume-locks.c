@@ -288,6 +288,16 @@ volume_locks_add (const char *directory, const char *path, GError **error)
 }
 
 gboolean
+volume_locks_remove (const char *directory, GError **error)
+{
+  g_autofree char *key = g_uri_escape_string (directory, NULL, TRUE), *file = g_build_filename (REGISTRY, key, NULL);
+  g_autofree char *path = NULL;
+  AUTO_FD mutex = take_mutex (error);
+
+  return mutex >= 0 && (!g_file_get_contents (file, &path, NULL, NULL) || release (file, path, error));
+}
+
+gboolean
 volume_locks_cover (const char *path, const char *guard, GError **error)
 {
   AUTO_FD mutex = take_mutex (error);

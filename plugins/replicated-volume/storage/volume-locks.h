@@ -10,6 +10,8 @@ G_BEGIN_DECLS
 /* Locks the retired directory @path, to which the configured @directory leads. A volume that covers it is left alone.
  */
 gboolean volume_locks_add (const char *directory, const char *path, GError **error);
+/* Unlocks what the configured @directory has led to, if it is locked. */
+gboolean volume_locks_remove (const char *directory, GError **error);
 /* Mounts an empty, read-only file system with the source @guard on @path, for the volume to be mounted on top. */
 gboolean volume_locks_cover (const char *path, const char *guard, GError **error);
 /* Renews the locks that @directories (nullable) still need, and removes all others, also below a mounted volume. */
