@@ -25,16 +25,30 @@ get_time_us (JsonObject *object, const char *key)
   return time != NULL ? g_date_time_to_unix (time) * G_USEC_PER_SEC + g_date_time_get_microsecond (time) : 0;
 }
 
-static gboolean
-has_tag (JsonObject *snapshot, const char *tag)
+/* Returns the rest of the first tag that begins with @prefix, or NULL. */
+static const char *
+find_tag (JsonObject *snapshot, const char *prefix)
 {
   JsonNode *node = json_object_get_member (snapshot, "tags");
   JsonArray *tags = node != NULL && JSON_NODE_HOLDS_ARRAY (node) ? json_node_get_array (node) : NULL;
 
   for (guint i = 0; tags != NULL && i < json_array_get_length (tags); i++)
-    if (g_strcmp0 (json_array_get_string_element (tags, i), tag) == 0)
-      return TRUE;
-  return FALSE;
+    {
+      const char *tag = json_array_get_string_element (tags, i);
+
+      if (tag != NULL && g_str_has_prefix (tag, prefix))
+        return tag + strlen (prefix);
+    }
+  return NULL;
+}
+
+static const char *
+find_marker (GPtrArray *markers, const char *id)
+{
+  for (guint i = 0; i < markers->len; i++)
+    if (g_str_has_prefix (id, find_tag (markers->pdata[i], BACKUP_TAG_INCOMPLETE)))
+      return get_text (markers->pdata[i], "id");
+  return "";
 }
 
 static int
@@ -73,13 +87,11 @@ find_last (const char *json, const char *key)
   return NULL;
 }
 
-/* `restic tag` writes a new snapshot that names its original. An append-only repository keeps that too. */
 GVariant *
 backup_catalog_read (const char *json, const char *group, GError **error)
 {
   g_autoptr (JsonNode) root = json_from_string (json, NULL);
-  g_autoptr (GHashTable) replaced = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GPtrArray) snapshots = g_ptr_array_new ();
+  g_autoptr (GPtrArray) snapshots = g_ptr_array_new (), markers = g_ptr_array_new ();
   g_autoptr (GVariantBuilder) backups = g_variant_builder_new (G_VARIANT_TYPE ("aa{sv}"));
   JsonArray *list = root != NULL && JSON_NODE_HOLDS_ARRAY (root) ? json_node_get_array (root) : NULL;
 
@@ -89,21 +101,25 @@ backup_catalog_read (const char *json, const char *group, GError **error)
       return NULL;
     }
   for (guint i = 0; list != NULL && i < json_array_get_length (list); i++)
-    if (JSON_NODE_HOLDS_OBJECT (json_array_get_element (list, i)) && has_tag (json_array_get_object_element (list, i), BACKUP_TAG))
-      {
-        g_ptr_array_add (snapshots, json_array_get_object_element (list, i));
-        g_hash_table_add (replaced, (char *) get_text (json_array_get_object_element (list, i), "original"));
-      }
+    {
+      JsonNode *node = json_array_get_element (list, i);
+
+      if (JSON_NODE_HOLDS_OBJECT (node) && find_tag (json_node_get_object (node), BACKUP_TAG_INCOMPLETE) != NULL)
+        g_ptr_array_add (markers, json_node_get_object (node));
+      else if (JSON_NODE_HOLDS_OBJECT (node) && g_strcmp0 (find_tag (json_node_get_object (node), BACKUP_TAG), "") == 0)
+        g_ptr_array_add (snapshots, json_node_get_object (node));
+    }
   g_ptr_array_sort (snapshots, compare_times);
   for (guint i = 0; i < snapshots->len; i++)
     {
       JsonObject *snapshot = snapshots->pdata[i];
       g_autofree char *name = backup_series_dup_group (get_text (snapshot, "hostname"));
+      const char *marker = find_marker (markers, get_text (snapshot, "id"));
 
-      if (!g_hash_table_contains (replaced, get_text (snapshot, "id")) && (*group == '\0' || g_str_equal (name, group)))
-        g_variant_builder_add_parsed (backups, "{'id': <%s>, 'series': <%s>, 'group': <%s>, 'time': <%x>, 'complete': <%b>}",
+      if (*group == '\0' || g_str_equal (name, group))
+        g_variant_builder_add_parsed (backups, "{'id': <%s>, 'series': <%s>, 'group': <%s>, 'time': <%x>, 'complete': <%b>, 'marker': <%s>}",
                                       get_text (snapshot, "id"), get_text (snapshot, "hostname"), name,
-                                      get_time_us (snapshot, "time") / G_USEC_PER_SEC, !has_tag (snapshot, BACKUP_TAG_INCOMPLETE));
+                                      get_time_us (snapshot, "time") / G_USEC_PER_SEC, *marker == '\0', marker);
     }
   return g_variant_ref_sink (g_variant_builder_end (backups));
 }

@@ -47,7 +47,10 @@ detach_line (GString *result, const char *section, const char *line, GHashTable 
   g_autofree char *key = g_strndup (line, equals != NULL ? equals - line : 0), *property = g_strndup (key, strcspn (key, "."));
   const char *name = section + strcspn (section, " ") + 1;
 
-  if (g_str_equal (property, "DependsOn") || strstr (value, "(secret)") != NULL)
+  /* The export has a comment in place of a secret property. */
+  if (*section == '[' && g_str_has_prefix (line, "# "))
+    g_ptr_array_add (omitted, g_strdup_printf ("%.*s: %.*s", (int) strcspn (name, "]\n"), name, (int) strcspn (line + 2, " "), line + 2));
+  else if (g_str_equal (property, "DependsOn") || strstr (value, "(secret)") != NULL)
     g_ptr_array_add (omitted, g_strdup_printf ("%.*s: %s", (int) strcspn (name, "]\n"), name, key));
   else if (g_str_equal (key, "Address") && g_hash_table_contains (addresses, value))
     g_string_append_printf (result, "Address = %s\n", (const char *) g_hash_table_lookup (addresses, value));

@@ -59,16 +59,42 @@ move_out (BackupTask *task, GVariant *backup, const char *staging, const char *c
   return TRUE;
 }
 
+static const char *const *
+list_top (BackupTask *task, const char *root)
+{
+  g_autoptr (GDir) entries = g_dir_open (root, 0, NULL);
+  GPtrArray *paths = g_ptr_array_new ();
+  const char *name;
+
+  while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
+    g_ptr_array_add (paths, backup_task_keep (task, g_strconcat ("/", name, NULL)));
+  g_ptr_array_add (paths, NULL);
+  return backup_task_keep (task, g_ptr_array_free (paths, FALSE));
+}
+
+/* The owner of @directory could exchange the staging directory for a link, so it is used through its descriptor. */
 static gboolean
-restore_paths (BackupTask *task, GVariant *backup, const char *const *paths, const char *directory, GError **error)
+restore_paths (BackupTask *task, GVariant *backup, const char *const *paths, const char *directory, guint64 bytes, GError **error)
 {
   char *staging = backup_task_keep (task, g_build_filename (directory, ".cluster-restore-XXXXXX", NULL));
+  int fd = g_mkdtemp (staging) != NULL ? open (staging, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
+  const char *root = backup_task_format (task, "/proc/%d/fd/%d/files", getpid (), fd);
+  struct stat info;
   gboolean is_done;
 
-  if (g_mkdtemp (staging) == NULL)
+  if (fd < 0)
     return backup_fail_on_path (error, directory);
-  is_done = backup_restic_restore (task, backup, paths, staging, 0, FALSE, error) && move_out (task, backup, staging, paths, directory, error);
-  cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", staging) }, G_MAXINT, NULL, NULL);
+  errno = EPERM;
+  if (fstat (fd, &info) != 0 || info.st_uid != geteuid () || (info.st_mode & (S_IWGRP | S_IWOTH)) != 0 || mkdir (root, 0700) != 0)
+    is_done = backup_fail_on_path (error, staging);
+  else
+    {
+      is_done = backup_restic_restore (task, backup, paths, root, bytes, FALSE, error)
+                && move_out (task, backup, root, *paths != NULL ? paths : list_top (task, root), directory, error);
+      cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", root) }, G_MAXINT, NULL, NULL);
+    }
+  close (fd);
+  rmdir (staging);
   return is_done;
 }
 
@@ -132,8 +158,7 @@ backup_files_restore (BackupTask *task, GError **error)
                      backup_task_format_time (task, time, "%F %R"), directory, g_get_host_name ());
   if (task->is_plan || !backup_make_directory (directory, error))
     return task->is_plan;
-  return (*paths != NULL ? restore_paths (task, backup, paths, directory, error)
-                         : backup_restic_restore (task, backup, paths, directory, bytes, FALSE, error))
+  return restore_paths (task, backup, paths, directory, bytes, error)
          && backup_task_succeed (task, _ ("Restored %s on %s from the backup of %s."),
                                  *paths != NULL && paths[1] == NULL ? get_target (task, directory, *paths) : directory, g_get_host_name (),
                                  backup_task_format_time (task, time, "%F %R"));

@@ -122,6 +122,21 @@ backup_install_data (BackupTask *task, GVariant *manifest, const char *root, con
   return TRUE;
 }
 
+gboolean
+backup_install_revert_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error)
+{
+  BACKUP_EACH_ENTRY (data, task, manifest, "data")
+    {
+      const char *path = cluster_lookup_text (*data, "path"), *kept = backup_task_format (task, "%s%s", path, suffix);
+
+      if (exists (kept)
+          && ((exists (path) && !backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", path, backup_task_format (task, "%s%s", root, path)), error))
+              || !backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", kept, path), error)))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 static const char *
 get_bytes (GVariant *job, const char *key)
 {

@@ -12,5 +12,7 @@ gboolean backup_install_map_owners (const char *root, GVariant *then, GVariant *
 gboolean backup_install_configuration (BackupTask *task, GVariant *manifest, const char *root, const char *kept, GError **error);
 /* Exchanges the data that is on no volume. This node's is kept beside it, with @suffix. */
 gboolean backup_install_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error);
+/* Undoes that. */
+gboolean backup_install_revert_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error);
 /* Writes the cron jobs of the manifest's @resource that no package brings. @files gets their paths. */
 gboolean backup_install_cron_jobs (BackupTask *task, GVariant *resource, GPtrArray *files, GError **error);

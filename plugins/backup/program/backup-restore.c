@@ -33,18 +33,28 @@ get_volume_name (BackupRestore *self)
   return backup_task_format (self->task, "%s%s-%s", g_ascii_isalnum (*stem) ? "" : "v", stem, self->stamp);
 }
 
+/* Returns an empty string if it is not set. */
+static const char *
+get_attribute (BackupTask *task, const char *node, const char *name, GError **error)
+{
+  GVariant *list = backup_bus_call (task, BACKUP_CLUSTER_PATH, "Cluster", "ListAttributes",
+                                    g_variant_new_parsed ("({'node': <%s>, 'name': <%s>, 'linearizable': <true>},)", node, name), error);
+
+  if (list == NULL)
+    return NULL;
+  return g_variant_n_children (list) > 0 ? cluster_lookup_text (backup_task_hold (task, g_variant_get_child_value (list, 0)), "value") : "";
+}
+
 static gboolean
 check_pool (BackupRestore *self, GVariant *node, const char *size, GError **error)
 {
   BackupTask *task = self->task;
-  GVariant *pools = backup_bus_call (task, BACKUP_CLUSTER_PATH, "Cluster", "ListAttributes",
-                                     g_variant_new_parsed ("({'node': <%s>, 'name': <%s>},)", cluster_lookup_text (node, "Name"), CLUSTER_VOLUME_POOL), error);
-  GVariant *pool = pools != NULL && g_variant_n_children (pools) > 0 ? backup_task_hold (task, g_variant_get_child_value (pools, 0)) : NULL;
-  GVariant *reply = pools != NULL ? backup_bus_control (task, cluster_lookup_text (self->volume, "type"), node, "check-pool",
-                                                        g_variant_new_parsed ("{'VolumeName': <%s>, 'Size': <%s>, 'pool': <%s>}", get_volume_name (self), size,
-                                                                              pool != NULL ? cluster_lookup_text (pool, "value") : ""), error)
-                                  : NULL;
+  const char *pool = get_attribute (task, cluster_lookup_text (node, "Name"), CLUSTER_VOLUME_POOL, error);
+  GVariant *reply = NULL;
 
+  if (pool != NULL)
+    reply = backup_bus_control (task, cluster_lookup_text (self->volume, "type"), node, "check-pool",
+                                g_variant_new_parsed ("{'VolumeName': <%s>, 'Size': <%s>, 'pool': <%s>}", get_volume_name (self), size, pool), error);
   if (reply != NULL && *cluster_lookup_text (reply, "reservation") != '\0')
     backup_task_add (task, "notes", _ ("%s (on %s)"), cluster_lookup_text (reply, "reservation"), cluster_lookup_text (node, "Name"));
   return reply != NULL;
@@ -83,6 +93,22 @@ plan_volume (BackupRestore *self, GVariant *present, GError **error)
   return check_pool (self, here, get_size (self), error) && check_pool (self, self->second, get_size (self), error);
 }
 
+/* A directory that the volume has gained since would be left empty on the node's own disk. */
+static gboolean
+check_directories (BackupRestore *self, GVariant *present, GError **error)
+{
+  BACKUP_EACH_TEXT (directory, self->task, backup_task_get_map (self->task, present, "PrivateProperties", "a{sv}"), "Directories")
+    {
+      gboolean is_saved = FALSE;
+
+      BACKUP_EACH_ENTRY (data, self->task, self->manifest, "data")
+        is_saved |= g_str_equal (cluster_lookup_text (*data, "directory"), *directory) && g_str_equal (cluster_lookup_text (*data, "kind"), "volume");
+      if (!is_saved)
+        return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("The volume has gained %s since this backup. Restore the files with --to"), *directory);
+    }
+  return TRUE;
+}
+
 static gboolean
 plan_data (BackupRestore *self, GVariant *group, GError **error)
 {
@@ -109,7 +135,7 @@ plan_data (BackupRestore *self, GVariant *group, GError **error)
   BACKUP_EACH_ENTRY (dump, task, self->manifest, "dumps")
     backup_task_add (task, "warnings", _ ("The database “%s” is left as it is. To get its dump, restore %s with --to"),
                      cluster_lookup_text (*dump, "resource"), backup_task_format (task, BACKUP_CONTENTS "/%s", cluster_lookup_text (*dump, "file")));
-  return !has_volume (self) || plan_volume (self, present, error);
+  return !has_volume (self) || ((present == NULL || check_directories (self, present, error)) && plan_volume (self, present, error));
 }
 
 /* Returns whether @resource is as wanted. @percent is set while it imports. */
@@ -197,6 +223,10 @@ switch_volume (BackupRestore *self, GError **error)
 
   if (volume == NULL)
     return FALSE;
+  /* The promotion scores of the earlier volume would let the engine promote the empty one. */
+  BACKUP_EACH_ENTRY (node, task, task->objects, "Node")
+    backup_bus_call (task, BACKUP_CLUSTER_PATH, "Cluster", "DeleteAttribute",
+                     g_variant_new ("(ssa{sv})", cluster_lookup_text (*node, "Name"), backup_task_format (task, "master-%s", cluster_lookup_text (volume, "Name")), NULL), NULL);
   BACKUP_EACH_ENTRY (data, task, self->manifest, "data")
     if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
       {
@@ -209,29 +239,49 @@ switch_volume (BackupRestore *self, GError **error)
                                                   g_variant_builder_end (directories), g_variant_builder_end (sources)), error);
 }
 
-static void
-set_volume (BackupTask *task, GVariant *settings)
+static gboolean
+set_volume (BackupTask *task, GVariant *settings, GError **error)
 {
-  GVariant *volume = find_volume (task, NULL);
+  GVariant *volume = find_volume (task, error);
 
   settings = backup_task_merge (task, settings, g_variant_new_parsed ("{'ImportFrom': <@a{ss} {}>}"));
-  if (volume != NULL)
-    backup_bus_change (task, volume, "SetPrivateProperties", settings, NULL);
+  return volume != NULL && backup_bus_change (task, volume, "SetPrivateProperties", settings, error);
 }
 
-/* @before is the properties of the volume that the group had. */
-static void
-return_to_volume (BackupTask *task, GVariant *before, GError **error)
+/* Whether the import of the volume @name has ended, so that it may have served. @if_unknown is for a failed call. */
+static gboolean
+is_ready (BackupTask *task, const char *name, gboolean if_unknown)
 {
+  const char *text = get_attribute (task, "", backup_task_format (task, CLUSTER_VOLUME_RECORD_PREFIX "%s", name), NULL);
+  g_autoptr (ClusterVolumeRecord) record = cluster_volume_record_new (text);
+
+  return text != NULL ? record->is_ready : if_unknown;
+}
+
+static const char *
+get_suffix (BackupRestore *self)
+{
+  return backup_task_format (self->task, ".before-restore-%s", self->stamp);
+}
+
+/* After a failed import. @before is the properties of the group's earlier volume, or NULL if the group is new. */
+static void
+retreat (BackupRestore *self, GVariant *before, GError **error)
+{
+  BackupTask *task = self->task;
   g_autoptr (GError) cause = NULL;
+  GVariant *group;
 
   task->is_interrupted = FALSE;
-  if (bring (task, "offline", &cause))
-    {
-      set_volume (task, before);
-      bring (task, "online", &cause);
-    }
-  if (cause == NULL)
+  if (!bring (task, "offline", &cause) || is_ready (task, get_volume_name (self), TRUE)
+      || !backup_install_revert_data (task, self->manifest, self->root, get_suffix (self), &cause))
+    g_prefix_error (error, "%s", _ ("The restore failed, and the group may be offline. "));
+  else if (before == NULL && (group = backup_bus_get_group (task, FALSE, NULL)) != NULL)
+    backup_bus_call (task, backup_bus_get_path (group, "path"), "Group", "Delete", g_variant_new_parsed ("({'destroy': <true>},)"), NULL);
+  /* An unfinished volume would import the node's own, empty directories. */
+  else if (before == NULL || !is_ready (task, cluster_lookup_text (before, "VolumeName"), FALSE))
+    g_prefix_error (error, "%s", _ ("The restore failed, and the group may be offline. "));
+  else if (set_volume (task, before, &cause) && bring (task, "online", &cause))
     g_prefix_error (error, "%s", _ ("The restore failed, and the group runs on its earlier volume again. "));
   else
     g_prefix_error (error, _ ("The restore failed, and the group has not returned to its volume “%s” (%s). "), cluster_lookup_text (before, "VolumeName"), cause->message);
@@ -245,7 +295,7 @@ start (BackupRestore *self, GError **error)
   GVariant *group = backup_bus_get_group (task, FALSE, error);
   const char *here = backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode");
 
-  if (group == NULL || !backup_install_data (task, self->manifest, self->root, backup_task_format (task, ".before-restore-%s", self->stamp), error))
+  if (group == NULL || !backup_install_data (task, self->manifest, self->root, get_suffix (self), error))
     return FALSE;
   if (has_volume (self) ? !switch_volume (self, error)
                         : !g_str_equal (backup_bus_get_path (group, "OwnerNode"), here) && !backup_bus_change (task, group, "Move", g_variant_new_object_path (here), error))
@@ -258,23 +308,28 @@ carry_out (BackupRestore *self, GVariant *group, const char *definition, GError 
 {
   BackupTask *task = self->task;
   GVariant *present = group != NULL ? backup_bus_find_volume (task, group) : NULL;
+  GVariant *before = present != NULL ? backup_task_get_map (task, present, "PrivateProperties", "a{sv}") : NULL;
+  /* A restore on a new cluster that was killed has left its group without a backup resource. */
+  gboolean is_new = definition != NULL || (*task->resource == '\0' && before != NULL && g_variant_n_children (backup_task_get_map (task, before, "ImportFrom", "a{ss}")) > 0);
+  gboolean is_online;
 
   if (!backup_make_directory (self->root, error) || !backup_restic_restore (task, self->backup, CLUSTER_ARGV (NULL), self->root, self->bytes, FALSE, error)
       || !backup_install_map_owners (self->root, backup_task_get_map (task, self->manifest, "accounts", "a{su}"),
                                      backup_task_hold (task, backup_machine_list_accounts ()), error)
       || (definition != NULL && !backup_rebuild_create (self, definition, error)))
     return FALSE;
-  if ((definition == NULL && !bring (task, "offline", error)) || !start (self, error))
+  is_online = (definition != NULL || bring (task, "offline", error)) && start (self, error);
+  /* Once the restored data may have served, it stays. */
+  if (!is_online && has_volume (self) && !is_ready (task, get_volume_name (self), TRUE))
     {
-      if (present != NULL)
-        return_to_volume (task, backup_task_get_map (task, present, "PrivateProperties", "a{sv}"), error);
+      retreat (self, before, error);
       return FALSE;
     }
   if (has_volume (self))
-    set_volume (task, backup_task_hold (task, g_variant_new ("a{sv}", NULL)));
-  if (definition != NULL)
+    set_volume (task, backup_task_hold (task, g_variant_new ("a{sv}", NULL)), NULL);
+  if (is_new && backup_bus_load (task, NULL))
     backup_rebuild_complete (self);
-  return TRUE;
+  return is_online;
 }
 
 gboolean

@@ -109,10 +109,40 @@ is_every_node_up (BackupTask *task)
   return TRUE;
 }
 
+/* The incomplete @backups go first, so that they displace no complete one. */
+static gboolean
+forget (BackupTask *task, GVariant *backups, const char *const *arguments, GError **error)
+{
+  for (gsize i = 0; i < g_variant_n_children (backups); i++)
+    {
+      GVariant *backup = backup_task_hold (task, g_variant_get_child_value (backups, i));
+      const char *ids[] = { cluster_lookup_text (backup, "id"), cluster_lookup_text (backup, "marker") };
+      gboolean is_own = g_str_equal (cluster_lookup_text (backup, "series"), cluster_lookup_text (task->settings, "Series"));
+
+      for (guint j = 0; j < G_N_ELEMENTS (ids) && is_own && *ids[1] != '\0'; j++)
+        if (backup_restic_run (task, CLUSTER_ARGV ("forget", "--quiet", ids[j]), error) == NULL)
+          return FALSE;
+    }
+  return backup_restic_run (task, arguments, error) != NULL;
+}
+
+/* A further snapshot marks it. Unlike a tag, that needs no exclusive lock, and works in an append-only repository. */
+static gboolean
+mark_incomplete (BackupTask *task, const char *id)
+{
+  gboolean was_interrupted = task->is_interrupted, is_marked;
+
+  task->is_interrupted = FALSE;
+  is_marked = backup_restic_run (task, CLUSTER_ARGV ("backup", "--quiet", "--host", cluster_lookup_text (task->settings, "Series"), "--tag",
+                                                     backup_task_format (task, BACKUP_TAG_INCOMPLETE "%s", id), "/etc/hostname", "/etc/machine-id"), NULL) != NULL;
+  task->is_interrupted |= was_interrupted;
+  return is_marked;
+}
+
 /* restic 0.14 continues a backup whose lock has become stale, and pruning could damage that. So it waits until no
- * lost node can have one. The tags keep incomplete backups from displacing complete ones. */
+ * lost node can have one. */
 static void
-prune (BackupTask *task)
+prune (BackupTask *task, GVariant *backups)
 {
   g_auto (GStrv) rules = g_strsplit (cluster_lookup_text (task->settings, "Keep"), ",", -1), arguments = NULL;
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
@@ -121,18 +151,18 @@ prune (BackupTask *task)
 
   if (g_strv_contains ((const char *const *) rules, "all") || !backup_bus_load (task, NULL) || !is_every_node_up (task))
     return;
-  g_strv_builder_add_many (builder, "forget", "--prune", "--quiet", "--group-by=tags", "--tag", BACKUP_TAG, "--host",
+  g_strv_builder_add_many (builder, "forget", "--prune", "--quiet", "--group-by=host", "--tag", BACKUP_TAG, "--host",
                            cluster_lookup_text (task->settings, "Series"), NULL);
   for (guint i = 0; rules[i] != NULL; i++)
     g_strv_builder_add (builder, backup_task_format (task, "--keep-%s", rules[i]));
   arguments = g_strv_builder_end (builder);
   backup_task_show (task, _ ("Removing old backups"), -1);
-  if (backup_restic_run (task, (const char *const *) arguments, NULL) != NULL)
+  if (forget (task, backups, (const char *const *) arguments, NULL))
     return;
   /* Only a stale lock is removed. Another program's is no fault, and the next backup tries again. */
   backup_restic_run (task, CLUSTER_ARGV ("unlock"), NULL);
   locks = backup_restic_run (task, CLUSTER_ARGV ("list", "locks", "--no-lock", "--quiet"), NULL);
-  if ((locks != NULL && *locks != '\0') || backup_restic_run (task, (const char *const *) arguments, &error) != NULL || task->is_interrupted)
+  if ((locks != NULL && *locks != '\0') || forget (task, backups, (const char *const *) arguments, &error) || task->is_interrupted)
     return;
   g_variant_dict_insert (
     task->status, "warning", "s",
@@ -141,10 +171,10 @@ prune (BackupTask *task)
 }
 
 static gboolean
-save (BackupTask *task, const char **id, GError **error)
+save (BackupTask *task, GVariant *backups, const char **id, GError **error)
 {
   const char *series = cluster_lookup_text (task->settings, "Series");
-  GVariant *backups = backup_restic_list (task, error), *manifest, *view = NULL, *parent;
+  GVariant *manifest, *view = NULL, *parent;
   g_autoptr (GPtrArray) paths = NULL;
   g_autoptr (GError) cause = NULL;
 
@@ -168,7 +198,8 @@ backup_save_run (BackupTask *task, GError **error)
 {
   const char *command = cluster_lookup_text (task->settings, "Command"), *id = NULL;
   gint64 start = g_get_monotonic_time ();
-  gboolean is_saved = *command != '\0' ? run_command (task, CLUSTER_ARGV ("sh", "-c", command), error) : save (task, &id, error);
+  GVariant *backups = *command == '\0' ? backup_restic_list (task, error) : NULL;
+  gboolean is_saved = *command != '\0' ? run_command (task, CLUSTER_ARGV ("sh", "-c", command), error) : save (task, backups, &id, error);
 
   g_variant_dict_insert (task->status, "seconds", "x", (g_get_monotonic_time () - start) / G_USEC_PER_SEC);
   backup_view_leave (task);
@@ -177,11 +208,11 @@ backup_save_run (BackupTask *task, GError **error)
   /* The stale lock of a lost node may be the cause, and would also keep a bad snapshot from being marked. */
   if (!is_saved)
     backup_restic_run (task, CLUSTER_ARGV ("unlock"), NULL);
-  if (!is_saved && id != NULL && backup_restic_run (task, CLUSTER_ARGV ("tag", "--add", BACKUP_TAG_INCOMPLETE, id), NULL) == NULL)
+  if (!is_saved && id != NULL && !mark_incomplete (task, id))
     g_prefix_error (error, _ ("Do not use the backup %.8s. "), id);
   if (!is_saved)
     return FALSE;
-  prune (task);
+  prune (task, backups);
   g_variant_dict_insert (task->status, "id", "s", id);
   return backup_task_succeed (task, _ ("Saved the backup %.8s."), id);
 }

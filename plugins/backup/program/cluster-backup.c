@@ -104,10 +104,13 @@ main (int argc, char **argv)
     {
       task->is_interrupted = TRUE;
       backup_task_check_wanted (task, &error);
+      /* First, because systemd limits the time for the rest. */
+      if (!cluster_lookup_flag (status, "done"))
+        backup_task_finish (task, error);
     }
   backup_view_leave (task);
   remove_scratch (task);
-  if (!cluster_lookup_flag (status, "done"))
+  if (g_str_equal (argv[1], "work"))
     backup_task_finish (task, error);
   return EXIT_SUCCESS;
 }

@@ -419,7 +419,7 @@ cs_freeze_needs_service (CsEngine *self)
       CsResource *resource = cs_model_get_resource (self->model, id);
 
       if (resource != NULL && deadline->until_us != G_MAXINT64
-          && (!self->is_settled || cs_activity_of_resource (resource) != CS_ACTIVITY_NONE)
+          && (self->is_settled ? cs_activity_of_resource (resource) != CS_ACTIVITY_NONE : !self->lease->is_over)
           && !(self->lease->is_over && cs_lease_keeps (self, resource->group)))
         return TRUE;
     }
