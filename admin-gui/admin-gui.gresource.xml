@@ -27,6 +27,7 @@
     <file>pages/admin-instance-group.ui</file>
     <file>window/admin-maintenance-banner.ui</file>
     <file>adoption/admin-adoption-page.ui</file>
+    <file>adoption/admin-backup-window.ui</file>
     <file>adoption/admin-candidate-page.ui</file>
     <file>adoption/admin-outlook-page.ui</file>
     <file>adoption/admin-upkeep-window.ui</file>

@@ -99,7 +99,8 @@ append_more (GMenu      *menu,
   g_autoptr(GMenuItem) item = g_menu_item_new_submenu (label, G_MENU_MODEL (more));
 
   append_actions (more, ADMIN_MENU_MORE);
-  append (more, _("Add to Vol_ume…"), "add-to-volume", NULL);
+  append (more, _("Back_ups…"), "backups", NULL);
+  append (more, _("Add to Volum_e…"), "add-to-volume", NULL);
   append (more, _("Grow _Volume…"), "grow-volume", NULL);
   append (more, _("Replace _Copy…"), "replace-copy", NULL);
   append (more, _("H_and Back…"), "hand-back", NULL);

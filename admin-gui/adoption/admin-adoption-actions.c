@@ -4,6 +4,8 @@
 #include "admin-adoption-actions.h"
 #include "admin-adoption-wizard.h"
 #include "admin-application-groups.h"
+#include "admin-backup-window.h"
+#include "admin-backup.h"
 #include "admin-standing.h"
 #include "admin-upkeep-window.h"
 #include "admin-volume.h"
@@ -49,6 +51,16 @@ upkeep_cb (GAction *action, GVariant *parameter, AdminContext *context)
     }
 }
 
+/* Like a hand-back, backups are about the main group of the application. */
+static void
+backups_cb (AdminContext *context)
+{
+  ClusterObject *group = find_target (admin_context_get_selection (context), ADMIN_UPKEEP_HAND_BACK);
+
+  if (group != NULL)
+    admin_backup_window_show (admin_context_get_window (context), admin_context_get_connection (context), group);
+}
+
 /* For a remedy, which names the directory. */
 static void
 add_directory_cb (GAction *action, GVariant *directory, AdminContext *context)
@@ -65,7 +77,10 @@ admin_adoption_actions_add (AdminContext *context)
 {
   g_autoptr (GSimpleAction) adopt = g_simple_action_new ("adopt", NULL);
   g_autoptr (GSimpleAction) add = g_simple_action_new ("add-directory", G_VARIANT_TYPE_STRING);
+  g_autoptr (GSimpleAction) backups = g_simple_action_new ("backups", NULL);
 
+  g_signal_connect_object (backups, "activate", G_CALLBACK (backups_cb), context, G_CONNECT_SWAPPED);
+  admin_context_add_action (context, backups);
   g_signal_connect_object (add, "activate", G_CALLBACK (add_directory_cb), context, 0);
   admin_context_add_action (context, add);
   g_signal_connect_object (adopt, "activate", G_CALLBACK (adopt_cb), context, G_CONNECT_SWAPPED);
@@ -86,6 +101,9 @@ admin_adoption_actions_update (GActionMap *window, GListModel *selection, Cluste
   gboolean can_change = client != NULL && admin_standing_can_change (client) && !cluster_client_get_silent (client);
 
   g_simple_action_set_enabled (G_SIMPLE_ACTION (g_action_map_lookup_action (window, "adopt")), can_change);
+  g_simple_action_set_enabled (G_SIMPLE_ACTION (g_action_map_lookup_action (window, "backups")),
+                               can_change && admin_backup_find_type (client) != NULL
+                                 && find_target (selection, ADMIN_UPKEEP_HAND_BACK) != NULL);
   for (AdminUpkeep i = 0; i < ADMIN_N_UPKEEPS; i++)
     g_simple_action_set_enabled (G_SIMPLE_ACTION (g_action_map_lookup_action (window, upkeep_names[i])),
                                  can_change && find_target (selection, i) != NULL);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-application-groups.h"
+#include "admin-backup.h"
 #include "admin-card-grid.h"
 #include "admin-group-summary.h"
 #include "admin-group-view.h"
@@ -185,6 +186,16 @@ list_availability (AdminGroupView *self, ClusterObject *main_group)
   return rows;
 }
 
+static GPtrArray *
+list_data (ClusterObject *main_group)
+{
+  GPtrArray *rows = admin_group_summary_of_data (main_group);
+
+  if (admin_backup_find_type (cluster_object_get_client (main_group)) != NULL)
+    g_ptr_array_add (rows, admin_backup_describe (main_group));
+  return rows;
+}
+
 static void
 update (AdminGroupView *self)
 {
@@ -204,7 +215,7 @@ update (AdminGroupView *self)
   fill (self, CHECKS, admin_group_summary_of_checks (main_group));
   fill (self, STANDBYS,
         admin_group_summary_of_standbys (main_group, can_plan (self) && !self->is_locked ? self->refusals : NULL));
-  fill (self, DATA, admin_group_summary_of_data (main_group));
+  fill (self, DATA, list_data (main_group));
 }
 
 static void

@@ -19,6 +19,7 @@ typedef struct
 static const Topic window_topics[] = {
   { "AdminAdoptionWizard", "new-application" },
   { "AdminApplicationWizard", "new-application" },
+  { "AdminBackupWindow", "new-application" },
   { "AdminConnectWindow", "connect" },
   { "AdminFenceWizard", "fencing" },
   { "AdminFoundingWizard", "create" },

@@ -33,6 +33,7 @@ static const struct
   { N_("General"), "win.new-application", "<Control>N", N_("New Application") },
   { N_("General"), "win.adopt", NULL, N_("Adopt a Running Service") },
   { N_("General"), "win.hand-back", NULL, N_("Hand Back") },
+  { N_("General"), "win.backups", NULL, N_("Backups") },
   { N_("General"), "win.add-to-volume", NULL, N_("Add to Volume") },
   { N_("General"), "win.grow-volume", NULL, N_("Grow Volume") },
   { N_("General"), "win.replace-copy", NULL, N_("Replace Copy") },

@@ -53,7 +53,7 @@ window_fixture = static_library('window-fixture', 'window-fixture.c', kwargs: fi
 acting_fixture = static_library('acting-fixture', 'acting-fixture.c', kwargs: fixture_arguments)
 
 # The real windows, in the test's own process, on a display that nobody sees.
-foreach name : ['accessibility', 'connect', 'create', 'dependencies', 'drawer', 'events', 'glance', 'mishaps', 'outage', 'overview', 'program', 'progress', 'questions', 'session', 'table', 'window']
+foreach name : ['accessibility', 'backups', 'connect', 'create', 'dependencies', 'drawer', 'events', 'glance', 'mishaps', 'outage', 'overview', 'program', 'progress', 'questions', 'session', 'table', 'window']
   test('administrator-' + name, bash,
     args: [files('with-display.sh'),
       executable('test-administrator-' + name, 'test-administrator-' + name + '.c', link_with: [window_fixture, client_fixture],
