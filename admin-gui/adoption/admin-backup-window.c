@@ -178,9 +178,9 @@ offer_backups (AdminBackupWindow *self, GPtrArray *backups)
 
       g_variant_lookup (backup, "time", "x", &seconds);
       time = admin_moment_format ((guint64) seconds * G_USEC_PER_SEC);
-      gtk_string_list_take (self->names, g_strjoin (" · ", time, cluster_lookup_text (backup, "series"),
-                                                    cluster_lookup_flag (backup, "complete") ? NULL : _ ("Incomplete"),
-                                                    NULL));
+      gtk_string_list_take (self->names,
+                            g_strjoin (" · ", time, cluster_lookup_text (backup, "series"),
+                                       cluster_lookup_flag (backup, "complete") ? NULL : _ ("Incomplete"), NULL));
       g_ptr_array_add (self->ids, g_strdup (cluster_lookup_text (backup, "id")));
     }
   adw_combo_row_set_selected (self->choice, 0);

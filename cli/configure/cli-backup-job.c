@@ -14,11 +14,17 @@
 #define TIMEOUT_MS 120000
 
 static GVariant *
-control (CliContext *context, const CliObject *object, const char *node_path, const char *verb, GVariant *input, GError **error)
+control (CliContext *context,
+         const CliObject *object,
+         const char *node_path,
+         const char *verb,
+         GVariant *input,
+         GError **error)
 {
   g_autoptr (GVariant) reply = cli_context_call (
     context, object->path, object->kind->name, "Control",
-    g_variant_new_parsed ("(%s, %@a{sv}, {'node': <%o>, 'timeout-ms': <%u>})", verb, input, node_path, TIMEOUT_MS), "(a{sv})", error);
+    g_variant_new_parsed ("(%s, %@a{sv}, {'node': <%o>, 'timeout-ms': <%u>})", verb, input, node_path, TIMEOUT_MS),
+    "(a{sv})", error);
   GVariant *output = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 
   if (output != NULL)
@@ -36,7 +42,8 @@ follow (CliContext *context, const CliObject *type, const char *node_path, GVari
     {
       g_autoptr (GError) cause = NULL;
       g_autoptr (GVariant) status = control (context, type, node_path, "follow", job, &cause);
-      g_autofree char *activity = status != NULL ? cluster_translate_text (cluster_lookup_text (status, "activity")) : NULL;
+      g_autofree char *activity =
+        status != NULL ? cluster_translate_text (cluster_lookup_text (status, "activity")) : NULL;
       int percent = -1;
 
       if (status != NULL && !cluster_lookup_flag (status, "done"))
@@ -102,7 +109,12 @@ cli_backup_find_resource (CliModel *model, const CliObject *group)
 }
 
 GVariant *
-cli_backup_job_run (CliContext *context, const CliObject *group, const char *node_path, const char *verb, GVariant *input, GError **error)
+cli_backup_job_run (CliContext *context,
+                    const CliObject *group,
+                    const char *node_path,
+                    const char *verb,
+                    GVariant *input,
+                    GError **error)
 {
   const CliObject *type = cli_model_find_exactly (context->model, "type", CLI_BACKUP_TYPE, error);
   const CliObject *resource = group != NULL ? cli_backup_find_resource (context->model, group) : NULL;
@@ -143,7 +155,8 @@ cli_backup_job_report (CliContext *context, GVariant *status, CliExit failure, G
       print_list (&context->err, CLI_COLOUR_WARNING, NULL, status, "warnings");
       print_lines (&context->err, CLI_COLOUR_WARNING, "", cluster_lookup_text (status, "warning"));
       if (*password != '\0')
-        cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _ ("The repository's password, which is shown only now: %s\n"), password);
+        cli_terminal_print (&context->out, CLI_COLOUR_BOLD,
+                            _ ("The repository's password, which is shown only now: %s\n"), password);
       print_lines (&context->out, CLI_COLOUR_SUCCESS, "", cluster_lookup_text (status, "message"));
     }
   if (*message == '\0')

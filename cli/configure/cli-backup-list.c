@@ -27,8 +27,10 @@ add_backup (CliContext *context, CliTable *table, GVariant *backup)
   g_autofree char *id = g_strndup (cluster_lookup_text (backup, "id"), 8), *time = format_time (backup, "time");
   gboolean is_complete = cluster_lookup_flag (backup, "complete");
 
-  cli_table_add_cells (table, &context->out, (const char *[]){ id, time, cluster_lookup_text (backup, "series"), is_complete ? "complete" : "incomplete", NULL },
-                       is_complete ? CLI_COLOUR_NONE : CLI_COLOUR_WARNING);
+  cli_table_add_cells (
+    table, &context->out,
+    (const char *[]){ id, time, cluster_lookup_text (backup, "series"), is_complete ? "complete" : "incomplete", NULL },
+    is_complete ? CLI_COLOUR_NONE : CLI_COLOUR_WARNING);
 }
 
 static void
@@ -38,17 +40,21 @@ add_file (CliContext *context, CliTable *table, GVariant *file)
   gint64 bytes = 0;
 
   g_variant_lookup (file, "size", "x", &bytes);
-  size = g_str_equal (cluster_lookup_text (file, "type"), "file") ? g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS) : g_strdup ("");
-  cli_table_add_cells (table, &context->out, (const char *[]){ cluster_lookup_text (file, "permissions"), size, time, cluster_lookup_text (file, "path"), NULL },
-                       CLI_COLOUR_NONE);
+  size = g_str_equal (cluster_lookup_text (file, "type"), "file") ? g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS)
+                                                                  : g_strdup ("");
+  cli_table_add_cells (
+    table, &context->out,
+    (const char *[]){ cluster_lookup_text (file, "permissions"), size, time, cluster_lookup_text (file, "path"), NULL },
+    CLI_COLOUR_NONE);
 }
 
 static const char *
 get_state (GVariant *figures)
 {
-  static const char *const flags[][2] = {
-    { "backup-external", "external" }, { "backup-failed", "failed" }, { "backup-overdue", "overdue" }, { "test-failed", "test-failed" }
-  };
+  static const char *const flags[][2] = { { "backup-external", "external" },
+                                          { "backup-failed", "failed" },
+                                          { "backup-overdue", "overdue" },
+                                          { "test-failed", "test-failed" } };
 
   for (guint i = 0; i < G_N_ELEMENTS (flags); i++)
     if (cluster_lookup_flag (figures, flags[i][0]))
@@ -63,9 +69,13 @@ describe_group (CliModel *model, const CliObject *group)
 {
   const CliObject *resource = cli_backup_find_resource (model, group);
   g_autoptr (GPtrArray) health = resource != NULL ? cli_adopt_get_list (resource->properties, "Health") : NULL;
-  g_autoptr (GVariant) figures = health != NULL && health->len > 0 ? g_variant_lookup_value (health->pdata[0], "figures", G_VARIANT_TYPE_VARDICT) : NULL;
+  g_autoptr (GVariant) figures = health != NULL && health->len > 0
+                                   ? g_variant_lookup_value (health->pdata[0], "figures", G_VARIANT_TYPE_VARDICT)
+                                   : NULL;
   g_auto (GVariantDict) item = G_VARIANT_DICT_INIT (figures);
-  const char *state = resource == NULL ? "none" : g_str_equal (cli_object_get_string (resource, "State"), "online") ? "waiting" : "offline";
+  const char *state = resource == NULL                                                    ? "none"
+                      : g_str_equal (cli_object_get_string (resource, "State"), "online") ? "waiting"
+                                                                                          : "offline";
 
   g_variant_dict_insert (&item, "group", "s", cli_object_get_name (group));
   g_variant_dict_insert (&item, "state", "s", figures != NULL ? get_state (figures) : state);
@@ -100,15 +110,20 @@ cli_backup_list_groups (CliContext *context, GError **error)
 
   if (groups == NULL)
     return CLI_EXIT_GENERAL;
-  cli_table_add_cells (table, &context->out, (const char *[]){ _ ("GROUP"), _ ("STATE"), _ ("LAST"), _ ("NEXT"), _ ("REHEARSED"), NULL }, CLI_COLOUR_BOLD);
+  cli_table_add_cells (table, &context->out,
+                       (const char *[]){ _ ("GROUP"), _ ("STATE"), _ ("LAST"), _ ("NEXT"), _ ("REHEARSED"), NULL },
+                       CLI_COLOUR_BOLD);
   for (guint i = 0; i < groups->len; i++)
     {
       g_autoptr (GVariant) item = describe_group (model, groups->pdata[i]);
-      g_autofree char *last = format_time (item, "last-backup-at"), *next = format_time (item, "next-backup-at"), *test = format_time (item, "last-test-at");
+      g_autofree char *last = format_time (item, "last-backup-at"), *next = format_time (item, "next-backup-at"),
+                      *test = format_time (item, "last-test-at");
 
       g_variant_builder_add_value (items, item);
       cli_table_add_cells (table, &context->out,
-                           (const char *[]){ cluster_lookup_text (item, "group"), cluster_lookup_text (item, "state"), last, next, test, NULL }, CLI_COLOUR_NONE);
+                           (const char *[]){ cluster_lookup_text (item, "group"), cluster_lookup_text (item, "state"),
+                                             last, next, test, NULL },
+                           CLI_COLOUR_NONE);
     }
   if (!cli_context_is_json (context))
     {

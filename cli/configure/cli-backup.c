@@ -59,7 +59,9 @@ read_variables (Order *self, char **entries, GError **error)
 
       if (g_strv_length (parts) != 2)
         return refuse (error, _ ("--env takes NAME=VALUE or NAME=@FILE"));
-      value = *parts[1] == '@' || g_str_equal (parts[1], "?") ? cli_value_read_secret (self->context, parts[0], parts[1], error) : g_strdup (parts[1]);
+      value = *parts[1] == '@' || g_str_equal (parts[1], "?")
+                ? cli_value_read_secret (self->context, parts[0], parts[1], error)
+                : g_strdup (parts[1]);
       if (value == NULL)
         return FALSE;
       g_variant_builder_add_value (variables, g_variant_new_printf ("%s=%s", parts[0], value));
@@ -77,9 +79,12 @@ read_options (Order *self, GError **error)
     GVariantDict *dictionary;
     const char *key, *text;
   } texts[] = {
-    { &self->settings, "Repository", options->repository }, { &self->settings, "Schedule", options->schedule },
-    { &self->settings, "Keep", options->keep },             { &self->input, "id", options->id },
-    { &self->input, "to", options->to },                    { &self->input, "reason", options->reason },
+    { &self->settings, "Repository", options->repository },
+    { &self->settings, "Schedule", options->schedule },
+    { &self->settings, "Keep", options->keep },
+    { &self->input, "id", options->id },
+    { &self->input, "to", options->to },
+    { &self->input, "reason", options->reason },
     { &self->input, "second-node", options->second_node },
   };
   gint64 at_us;
@@ -104,7 +109,9 @@ order_init (Order *self, CliContext *context, const char *name, gboolean needs_d
   const CliObject *node = NULL;
 
   *self = (Order){ context, .input = G_VARIANT_DICT_INIT (NULL), .settings = G_VARIANT_DICT_INIT (NULL) };
-  if (model == NULL || (context->options->node != NULL && (node = cli_model_find (model, "node", context->options->node, error)) == NULL))
+  if (model == NULL
+      || (context->options->node != NULL
+          && (node = cli_model_find (model, "node", context->options->node, error)) == NULL))
     return FALSE;
   if (name != NULL && context->options->repository != NULL)
     self->group = cli_model_lookup (model, cluster_kind_find ("group"), name);
@@ -114,7 +121,8 @@ order_init (Order *self, CliContext *context, const char *name, gboolean needs_d
     g_variant_dict_insert (&self->input, "group", "s", self->group != NULL ? cli_object_get_name (self->group) : name);
   if (node == NULL && needs_data && self->group != NULL)
     node = cli_model_get (model, cli_object_get_string (self->group, "OwnerNode"));
-  self->node_path = node != NULL ? node->path : cli_object_get_string (cli_model_get (model, "/org/cluster/Cluster"), "LocalNode");
+  self->node_path =
+    node != NULL ? node->path : cli_object_get_string (cli_model_get (model, "/org/cluster/Cluster"), "LocalNode");
   return read_options (self, error);
 }
 
@@ -127,7 +135,8 @@ require_resource (Order *self, GError **error)
     return refuse (error, _ ("Name a group, or a repository with --repository"));
   if (cli_backup_find_resource (self->context->model, self->group) != NULL)
     return TRUE;
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _ ("Group “%s” has no backups. To set them up, run: cluster backup set %s --repository=REPOSITORY"),
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
+               _ ("Group “%s” has no backups. To set them up, run: cluster backup set %s --repository=REPOSITORY"),
                cli_object_get_name (self->group), name);
   return FALSE;
 }
@@ -142,8 +151,9 @@ require_repository (Order *self, GError **error)
     return require_resource (self, error);
   if (options->password != NULL)
     return TRUE;
-  return cli_context_may_ask (self->context) ? read_password (self, "?", error)
-                                             : refuse (error, _ ("Give the repository's password with --password=@FILE"));
+  return cli_context_may_ask (self->context)
+           ? read_password (self, "?", error)
+           : refuse (error, _ ("Give the repository's password with --password=@FILE"));
 }
 
 static GVariant *

@@ -58,9 +58,10 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
       for (guint j = 0; j < copies->len; j++)
         g_string_append_printf (nodes, j > 0 ? ", %s" : "%s", cli_adopt_get_text (copies->pdata[j], "node"));
       cli_table_add_cells (table, &context->out,
-                 (const char *[]){ cli_adopt_get_text (volumes[i], "name"), cli_adopt_get_text (volumes[i], "group"),
-                                   state, bytes != 0 ? size : "", used, nodes->str, joined, NULL },
-                 CLI_COLOUR_NONE);
+                           (const char *[]){ cli_adopt_get_text (volumes[i], "name"),
+                                             cli_adopt_get_text (volumes[i], "group"), state, bytes != 0 ? size : "",
+                                             used, nodes->str, joined, NULL },
+                           CLI_COLOUR_NONE);
     }
   cli_table_print (table, &context->out, "", !context->options->no_legend);
 }
@@ -113,10 +114,10 @@ print_copies (CliContext *context, GVariant *volume)
 
       g_variant_lookup (copy, "current", "b", &is_current);
       cli_table_add_cells (table, &context->out,
-                 (const char *[]){ cli_adopt_get_text (copy, "node"), cli_adopt_get_text (copy, "role"),
-                                   is_current ? "yes" : "no", cli_adopt_get_text (copy, "disk"), replication,
-                                   verification, NULL },
-                 is_current ? CLI_COLOUR_NONE : CLI_COLOUR_WARNING);
+                           (const char *[]){ cli_adopt_get_text (copy, "node"), cli_adopt_get_text (copy, "role"),
+                                             is_current ? "yes" : "no", cli_adopt_get_text (copy, "disk"), replication,
+                                             verification, NULL },
+                           is_current ? CLI_COLOUR_NONE : CLI_COLOUR_WARNING);
     }
   cli_table_print (table, &context->out, "", !context->options->no_legend);
 }

@@ -51,5 +51,6 @@ void backup_run_begin (BackupRun *self, const char *job, gint64 now);
 /* @status is that of its job, or NULL if this node has no such job. */
 void backup_run_end (BackupRun *self, GVariant *status, gint64 now);
 
-gint64 backup_record_get_due (const BackupRecord *self, BackupKind kind, gint64 now, BackupCalendar next, gpointer data);
+gint64
+backup_record_get_due (const BackupRecord *self, BackupKind kind, gint64 now, BackupCalendar next, gpointer data);
 gboolean backup_record_is_overdue (const BackupRecord *self, gint64 now, BackupCalendar next, gpointer data);

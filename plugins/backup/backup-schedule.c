@@ -106,7 +106,7 @@ find_next (BackupKind kind, gint64 time, gpointer data)
 static gboolean
 load (BackupSchedule *self, GError **error)
 {
-  g_autofree char *repository = 
+  g_autofree char *repository =
     cluster_resource_dup_string (self->resource, has (self, "Command") ? "Command" : "Repository");
   g_autoptr (GVariant) state = NULL;
 
@@ -301,7 +301,8 @@ work (gpointer data)
 
       if (g_get_monotonic_time () < self->look_at)
         {
-          g_cond_wait_until (&self->wake, &self->wake_lock, MIN (self->look_at, g_get_monotonic_time () + G_TIME_SPAN_HOUR));
+          g_cond_wait_until (&self->wake, &self->wake_lock,
+                             MIN (self->look_at, g_get_monotonic_time () + G_TIME_SPAN_HOUR));
           continue;
         }
       self->look_at = G_MAXINT64;
@@ -388,8 +389,9 @@ backup_schedule_build_order (ClusterResource *resource, const char *verb, GVaria
 
   for (const ClusterPropertySpec *spec = backup_properties; spec->name != NULL; spec++)
     {
-      g_autoptr (GVariant) value = resource != NULL ? cluster_resource_get_property (resource, spec->name)
-                                                    : g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
+      g_autoptr (GVariant) value = resource != NULL
+                                     ? cluster_resource_get_property (resource, spec->name)
+                                     : g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
 
       if (value != NULL)
         g_variant_dict_insert_value (&settings, spec->name, value);

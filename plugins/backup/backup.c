@@ -146,8 +146,10 @@ validate (GVariant *input)
         add_problem (&problems, forms[i].property, _ (forms[i].advice));
     }
   for (guint i = 0; i < G_N_ELEMENTS (schedules); i++)
-    if (g_variant_lookup (input, schedules[i], "&s", &text) && !backup_machine_find_next (text, time (NULL), &next, NULL))
-      add_problem (&problems, schedules[i], _ ("use “never”, or a calendar event such as 00:30, hourly or “Sun 04:00”"));
+    if (g_variant_lookup (input, schedules[i], "&s", &text)
+        && !backup_machine_find_next (text, time (NULL), &next, NULL))
+      add_problem (&problems, schedules[i],
+                   _ ("use “never”, or a calendar event such as 00:30, hourly or “Sun 04:00”"));
   return g_variant_new_parsed ("{'problems': %v}", g_variant_builder_end (&problems));
 }
 

@@ -290,7 +290,8 @@ dup_facts (CsRoundNode *node)
   CsEngine *engine = node->round->host.engine;
   CsResource *resource = cs_model_get_resource (cs_engine_get_model (engine), node->round->request->object_id);
   CsNode *reviewer = cs_model_get_node (cs_engine_get_model (engine), node->id);
-  const CsReviewAnswer *answer = resource != NULL && reviewer != NULL ? cs_reviews_get (engine, resource, reviewer) : NULL;
+  const CsReviewAnswer *answer =
+    resource != NULL && reviewer != NULL ? cs_reviews_get (engine, resource, reviewer) : NULL;
   GVariantBuilder facts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
   g_autoptr (GVariantIter) iter = NULL;
   CsReviewItem item;

@@ -161,7 +161,8 @@ has_failed_reload (CsRoundNode *node)
   CsEngine *engine = node->round->host.engine;
   CsResource *resource = cs_node_round_get_resource (node->round);
   CsNode *reviewer = cs_model_get_node (cs_engine_get_model (engine), node->id);
-  const CsReviewAnswer *answer = resource != NULL && reviewer != NULL ? cs_reviews_get (engine, resource, reviewer) : NULL;
+  const CsReviewAnswer *answer =
+    resource != NULL && reviewer != NULL ? cs_reviews_get (engine, resource, reviewer) : NULL;
   g_autoptr (GVariant) notes = cs_review_dup_items (answer, CLUSTER_REVIEW_FILE), facts = NULL;
   g_autoptr (GArray) changes = NULL;
 

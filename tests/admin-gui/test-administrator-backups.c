@@ -43,7 +43,8 @@ assert_call (const char *start, const char *absent, const char *const *parts)
     ck_assert_msg (strstr (call, *parts) != NULL, "%s lacks %s", call, *parts);
 }
 
-#define ASSERT_CALL(start, absent, ...) assert_call (start, absent, (const char *[]){ __VA_ARGS__ __VA_OPT__ (, ) NULL })
+#define ASSERT_CALL(start, absent, ...)                                                                                \
+  assert_call (start, absent, (const char *[]){ __VA_ARGS__ __VA_OPT__ (, ) NULL })
 
 /* The type gives one answer to all verbs, so it has both the job and its status. */
 static void

@@ -90,11 +90,22 @@ START_TEST (another_repository_has_no_backup)
 }
 END_TEST
 
-#define SNAPSHOT(id, day, host, rest) "{'id':'" id "','time':'1970-01-" day "T01:00:00.5+01:00','hostname':'" host "','tags':['cluster-backup'" rest "}"
+#define SNAPSHOT(id, day, host, rest)                                                                                  \
+  "{'id':'" id "','time':'1970-01-" day "T01:00:00.5+01:00','hostname':'" host "','tags':['cluster-backup'" rest "}"
 
 /* e0 marks d4 as incomplete, and 07 is not the cluster's. */
-static const char snapshots[] = "[" SNAPSHOT ("b2", "03", "wiki.1", "]") "," SNAPSHOT ("a1", "02", "wiki.1", "]") "," SNAPSHOT ("d4", "04", "wiki.1", "]") ",{'id':'e0','tags':['incomplete=d4']}," SNAPSHOT (
-  "b5", "05", "wiki.2", "]") "," SNAPSHOT ("f6", "06", "shop.x.3", "]") ",{'id':'07','hostname':'wiki.1'}]";
+static const char snapshots[] =
+  "[" SNAPSHOT ("b2", "03", "wiki.1", "]") "," SNAPSHOT ("a1", "02", "wiki.1", "]") "," SNAPSHOT (
+    "d4",
+    "04",
+    "wiki.1",
+    "]") ",{'id':'e0','tags':['incomplete=d4']}," SNAPSHOT ("b5",
+                                                            "05",
+                                                            "wiki.2",
+                                                            "]") "," SNAPSHOT ("f6",
+                                                                               "06",
+                                                                               "shop.x.3",
+                                                                               "]") ",{'id':'07','hostname':'wiki.1'}]";
 
 static const struct
 {
@@ -102,11 +113,16 @@ static const struct
   gint64 at;
   const char *chosen;
 } choices[] = {
-  { "wiki", "wiki.1", "", G_MAXINT64, "b2" }, { "wiki", "", "", G_MAXINT64, "b5" },
-  { "wiki", "wiki.2", "", 3 * DAY, "b2" },    { "wiki", "wiki.1", "", 2 * DAY - 1, "a1" },
-  { "wiki", "wiki.1", "", DAY - 1, NULL },    { "wiki", "wiki.1", "d", 0, "d4" },
-  { "wiki", "wiki.1", "e0", 0, NULL },        { "wiki", "wiki.1", "b", 0, NULL },
-  { "", "", "", G_MAXINT64, NULL },           { "shop.x", "", "", G_MAXINT64, "f6" },
+  { "wiki", "wiki.1", "", G_MAXINT64, "b2" },
+  { "wiki", "", "", G_MAXINT64, "b5" },
+  { "wiki", "wiki.2", "", 3 * DAY, "b2" },
+  { "wiki", "wiki.1", "", 2 * DAY - 1, "a1" },
+  { "wiki", "wiki.1", "", DAY - 1, NULL },
+  { "wiki", "wiki.1", "d", 0, "d4" },
+  { "wiki", "wiki.1", "e0", 0, NULL },
+  { "wiki", "wiki.1", "b", 0, NULL },
+  { "", "", "", G_MAXINT64, NULL },
+  { "shop.x", "", "", G_MAXINT64, "f6" },
   { "wiki", "", "07", 0, NULL },
 };
 
@@ -115,7 +131,8 @@ START_TEST (the_right_backup_is_chosen)
   g_autofree char *json = g_strdelimit (g_strdup (snapshots), "'", '"');
   g_autoptr (GError) error = NULL;
   g_autoptr (GVariant) backups = backup_catalog_read (json, choices[_i].group, NULL);
-  g_autoptr (GVariant) chosen = backup_catalog_choose (backups, choices[_i].series, choices[_i].id, choices[_i].at, &error);
+  g_autoptr (GVariant) chosen =
+    backup_catalog_choose (backups, choices[_i].series, choices[_i].id, choices[_i].at, &error);
 
   ck_assert_pstr_eq (chosen != NULL ? cluster_lookup_text (chosen, "id") : NULL, choices[_i].chosen);
   ck_assert ((error == NULL) == (chosen != NULL));
@@ -140,7 +157,8 @@ START_TEST (a_definition_loses_what_names_the_old_machines)
     "format = 3\nscope = group w\n\n[group w]\nPreferredOwners = n1\nDependsOn.db = anywhere\n\n"
     "[resource b]\nType = backup\nEnvironment = KEY=x\n\n[resource ip]\nAddress = 192.0.2.1/24\nInterface = eth9\n\n"
     "[resource v]\nPossibleOwners = n1, n2\nSource = n1\nPort = 7701\nVolumeName = w\n\n"
-    "[resource r]\nPort = 6380\nParameters.key = (secret)\n# Password is a secret and stays in the database\n", "backup");
+    "[resource r]\nPort = 6380\nParameters.key = (secret)\n# Password is a secret and stays in the database\n",
+    "backup");
   g_autofree char *text = NULL;
 
   g_hash_table_insert (addresses, (char *) "192.0.2.1/24", (char *) "198.51.100.1");

@@ -9,7 +9,12 @@
 #define TIMEOUT_MS 600000
 
 static GVariant *
-call (BackupTask *task, const char *path, const char *interface, const char *method, GVariant *arguments, GError **error)
+call (BackupTask *task,
+      const char *path,
+      const char *interface,
+      const char *method,
+      GVariant *arguments,
+      GError **error)
 {
   g_autoptr (GVariant) owned = g_variant_ref_sink (arguments), reply = NULL;
 
@@ -84,8 +89,9 @@ GVariant *
 backup_bus_find (BackupTask *task, const char *interface, const char *key, const char *value)
 {
   BACKUP_EACH_ENTRY (object, task, task->objects, interface)
-    if (g_str_equal (g_str_equal (key, "path") ? backup_bus_get_path (*object, key) : cluster_lookup_text (*object, key), value))
-      return *object;
+  if (g_str_equal (g_str_equal (key, "path") ? backup_bus_get_path (*object, key) : cluster_lookup_text (*object, key),
+                   value))
+    return *object;
   return NULL;
 }
 
@@ -107,8 +113,8 @@ backup_bus_list_resources (BackupTask *task, GVariant *group)
   GPtrArray *resources = g_ptr_array_new ();
 
   BACKUP_EACH_ENTRY (resource, task, task->objects, "Resource")
-    if (g_str_equal (backup_bus_get_path (*resource, "Group"), backup_bus_get_path (group, "path")))
-      g_ptr_array_add (resources, *resource);
+  if (g_str_equal (backup_bus_get_path (*resource, "Group"), backup_bus_get_path (group, "path")))
+    g_ptr_array_add (resources, *resource);
   g_ptr_array_add (resources, NULL);
   return backup_task_keep (task, g_ptr_array_free (resources, FALSE));
 }
@@ -125,7 +131,8 @@ backup_bus_get_group (BackupTask *task, gboolean is_here, GError **error)
   state = group != NULL ? cluster_lookup_text (group, "State") : "";
   if (group == NULL)
     backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("There is no group “%s”"), task->group);
-  else if (is_here && cluster_lookup_flag (group, "Clone") && *backup_task_list_texts (task, group, "Primaries") == NULL)
+  else if (is_here && cluster_lookup_flag (group, "Clone")
+           && *backup_task_list_texts (task, group, "Primaries") == NULL)
     backup_fail (error, CLUSTER_ERROR_INVALID_STATE,
                  _ ("Group “%s” has no primary, so no node has the one copy of its data"), task->group);
   else if (is_here
@@ -153,25 +160,38 @@ backup_bus_find_volume (BackupTask *task, GVariant *group)
 }
 
 GVariant *
-backup_bus_call (BackupTask *task, const char *path, const char *interface, const char *method, GVariant *arguments, GError **error)
+backup_bus_call (BackupTask *task,
+                 const char *path,
+                 const char *interface,
+                 const char *method,
+                 GVariant *arguments,
+                 GError **error)
 {
-  return backup_task_hold (task, call (task, path, backup_task_format (task, "org.cluster.%s", interface), method, arguments, error));
+  return backup_task_hold (
+    task, call (task, path, backup_task_format (task, "org.cluster.%s", interface), method, arguments, error));
 }
 
 gboolean
 backup_bus_change (BackupTask *task, GVariant *object, const char *method, GVariant *argument, GError **error)
 {
   const char *reason = cluster_lookup_text (task->input, "reason");
-  GVariant *values[] = { argument, g_variant_new_parsed ("{'reason': <%s>}", *reason != '\0' ? reason : "cluster backup") };
+  GVariant *values[] = { argument,
+                         g_variant_new_parsed ("{'reason': <%s>}", *reason != '\0' ? reason : "cluster backup") };
 
   return backup_bus_call (task, backup_bus_get_path (object, "path"),
                           g_variant_lookup (object, "Group", "&o", NULL) ? "Resource" : "Group", method,
-                          argument != NULL ? g_variant_new_tuple (values, 2) : g_variant_new_tuple (values + 1, 1), error)
+                          argument != NULL ? g_variant_new_tuple (values, 2) : g_variant_new_tuple (values + 1, 1),
+                          error)
          != NULL;
 }
 
 GVariant *
-backup_bus_control (BackupTask *task, const char *type, GVariant *node, const char *verb, GVariant *input, GError **error)
+backup_bus_control (BackupTask *task,
+                    const char *type,
+                    GVariant *node,
+                    const char *verb,
+                    GVariant *input,
+                    GError **error)
 {
   g_autoptr (GVariant) owned = g_variant_ref_sink (input);
   GVariant *object = backup_bus_find (task, "ResourceType", "Name", type), *output = NULL, *problem = NULL;

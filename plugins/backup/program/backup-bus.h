@@ -24,8 +24,18 @@ GVariant *backup_bus_find_volume (BackupTask *task, GVariant *group);
 const char *backup_bus_get_path (GVariant *object, const char *key);
 
 /* Returns the last value of the reply. The last of the @arguments is the options. */
-GVariant *backup_bus_call (BackupTask *task, const char *path, const char *interface, const char *method, GVariant *arguments, GError **error);
+GVariant *backup_bus_call (BackupTask *task,
+                           const char *path,
+                           const char *interface,
+                           const char *method,
+                           GVariant *arguments,
+                           GError **error);
 /* Calls a method of a group or a resource that takes @argument (nullable) and no options. */
 gboolean backup_bus_change (BackupTask *task, GVariant *object, const char *method, GVariant *argument, GError **error);
 /* Sends a verb to the type @type on @node, or on this node if that is NULL. A problem in the reply is an error. */
-GVariant *backup_bus_control (BackupTask *task, const char *type, GVariant *node, const char *verb, GVariant *input, GError **error);
+GVariant *backup_bus_control (BackupTask *task,
+                              const char *type,
+                              GVariant *node,
+                              const char *verb,
+                              GVariant *input,
+                              GError **error);

@@ -54,7 +54,8 @@ find_marker (GPtrArray *markers, const char *id)
 static int
 compare_times (gconstpointer one, gconstpointer other)
 {
-  gint64 first = get_time_us (*(JsonObject *const *) one, "time"), second = get_time_us (*(JsonObject *const *) other, "time");
+  gint64 first = get_time_us (*(JsonObject *const *) one, "time"),
+         second = get_time_us (*(JsonObject *const *) other, "time");
 
   return (first > second) - (first < second);
 }
@@ -117,9 +118,10 @@ backup_catalog_read (const char *json, const char *group, GError **error)
       const char *marker = find_marker (markers, get_text (snapshot, "id"));
 
       if (*group == '\0' || g_str_equal (name, group))
-        g_variant_builder_add_parsed (backups, "{'id': <%s>, 'series': <%s>, 'group': <%s>, 'time': <%x>, 'complete': <%b>, 'marker': <%s>}",
-                                      get_text (snapshot, "id"), get_text (snapshot, "hostname"), name,
-                                      get_time_us (snapshot, "time") / G_USEC_PER_SEC, *marker == '\0', marker);
+        g_variant_builder_add_parsed (
+          backups, "{'id': <%s>, 'series': <%s>, 'group': <%s>, 'time': <%x>, 'complete': <%b>, 'marker': <%s>}",
+          get_text (snapshot, "id"), get_text (snapshot, "hostname"), name,
+          get_time_us (snapshot, "time") / G_USEC_PER_SEC, *marker == '\0', marker);
     }
   return g_variant_ref_sink (g_variant_builder_end (backups));
 }
@@ -128,7 +130,8 @@ static gboolean
 fail_for_none (GVariant *backups, const char *id, GError **error)
 {
   if (*id != '\0')
-    return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("There is no backup “%s”. To list them, run: cluster backup list"), id);
+    return backup_fail (error, CLUSTER_ERROR_NOT_FOUND,
+                        _ ("There is no backup “%s”. To list them, run: cluster backup list"), id);
   if (g_variant_n_children (backups) == 0)
     return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, "%s", _ ("The repository has no backup of this group"));
   return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, "%s",
@@ -151,7 +154,8 @@ backup_catalog_choose (GVariant *backups, const char *series, const char *id, gi
         continue;
       if (chosen != NULL && *id != '\0')
         backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The IDs of several backups begin with “%s”"), id);
-      else if (chosen != NULL && !g_str_equal (cluster_lookup_text (chosen, "group"), cluster_lookup_text (backup, "group")))
+      else if (chosen != NULL
+               && !g_str_equal (cluster_lookup_text (chosen, "group"), cluster_lookup_text (backup, "group")))
         backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
                      _ ("The repository has backups of “%s” and of “%s”. Name the group"),
                      cluster_lookup_text (chosen, "group"), cluster_lookup_text (backup, "group"));
@@ -180,8 +184,8 @@ backup_catalog_read_files (const char *json, GError **error)
 
   if (objects->len > BACKUP_FILES_MAX + 1)
     {
-      backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("That directory has more than %u entries. Name one of them"),
-                   BACKUP_FILES_MAX);
+      backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _ ("That directory has more than %u entries. Name one of them"), BACKUP_FILES_MAX);
       return NULL;
     }
   for (guint i = 0; i < objects->len; i++)
@@ -189,10 +193,10 @@ backup_catalog_read_files (const char *json, GError **error)
       JsonObject *file = objects->pdata[i];
 
       if (*get_text (file, "path") != '\0')
-        g_variant_builder_add_parsed (files, "{'path': <%s>, 'type': <%s>, 'permissions': <%s>, 'size': <%x>, 'time': <%x>}",
-                                      get_text (file, "path"), get_text (file, "type"), get_text (file, "permissions"),
-                                      json_object_get_int_member_with_default (file, "size", 0),
-                                      get_time_us (file, "mtime") / G_USEC_PER_SEC);
+        g_variant_builder_add_parsed (
+          files, "{'path': <%s>, 'type': <%s>, 'permissions': <%s>, 'size': <%x>, 'time': <%x>}",
+          get_text (file, "path"), get_text (file, "type"), get_text (file, "permissions"),
+          json_object_get_int_member_with_default (file, "size", 0), get_time_us (file, "mtime") / G_USEC_PER_SEC);
     }
   return g_variant_ref_sink (g_variant_builder_end (files));
 }

@@ -10,7 +10,8 @@
 #define BACKUP_FILES_MAX 20000
 
 /* Returns an aa{sv} of the cluster's backups in the output of `restic snapshots`, oldest first. Each has id, series and
- * group (s), time (x), complete (b) and marker (s), the ID of the snapshot that says otherwise. If @group is not empty, only its backups are listed. */
+ * group (s), time (x), complete (b) and marker (s), the ID of the snapshot that says otherwise. If @group is not empty,
+ * only its backups are listed. */
 GVariant *backup_catalog_read (const char *json, const char *group, GError **error);
 /* Returns the backup whose ID begins with @id, or if that is empty the last complete one until the time @at. It prefers
  * the series @series. */

@@ -110,7 +110,8 @@ add_dump (Survey *self, GVariant *resource, GError **error)
 {
   BackupTask *task = self->task;
   GVariant *settings = backup_task_get_map (task, resource, "PrivateProperties", "a{sv}");
-  const char *instance = *cluster_lookup_text (settings, "Instance") != '\0' ? cluster_lookup_text (settings, "Instance") : "main";
+  const char *instance =
+    *cluster_lookup_text (settings, "Instance") != '\0' ? cluster_lookup_text (settings, "Instance") : "main";
   const char *here = backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode");
   guint version = 0;
 
@@ -119,11 +120,14 @@ add_dump (Survey *self, GVariant *resource, GError **error)
   g_variant_lookup (settings, "Version", "u", &version);
   g_variant_builder_add_parsed (&self->dumps, "{'resource': <%s>, 'file': <%s>, 'instance': <%s>, 'version': <%u>}",
                                 cluster_lookup_text (resource, "Name"),
-                                backup_task_format (task, "postgresql-%s.sql", cluster_lookup_text (resource, "Id")), instance, version);
+                                backup_task_format (task, "postgresql-%s.sql", cluster_lookup_text (resource, "Id")),
+                                instance, version);
   BACKUP_EACH_ENTRY (state, task, resource, "InstanceStates")
-    if (g_str_equal (backup_bus_get_path (*state, "node"), here) && g_str_equal (cluster_lookup_text (*state, "state"), "online"))
-      return TRUE;
-  return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("The database “%s” cannot be dumped, because it does not run on this node"),
+  if (g_str_equal (backup_bus_get_path (*state, "node"), here)
+      && g_str_equal (cluster_lookup_text (*state, "state"), "online"))
+    return TRUE;
+  return backup_fail (error, CLUSTER_ERROR_INVALID_STATE,
+                      _ ("The database “%s” cannot be dumped, because it does not run on this node"),
                       cluster_lookup_text (resource, "Name"));
 }
 
@@ -153,10 +157,12 @@ add_storage (Survey *self, GVariant *resource, gboolean is_volume, GError **erro
   g_autoptr (MountEntry) mount = NULL;
 
   BACKUP_EACH_TEXT (each, self->task, settings, is_volume ? "Directories" : "LocalData")
-    if (!add_data (self, *each, is_volume ? "volume" : "local", error))
-      return FALSE;
+  if (!add_data (self, *each, is_volume ? "volume" : "local", error))
+    return FALSE;
   if (g_str_equal (type, "redis-replicated"))
-    return add_data (self, g_variant_lookup (settings, "DataDirectory", "&s", &directory) ? directory : "/var/lib/redis", "local", error);
+    return add_data (self,
+                     g_variant_lookup (settings, "DataDirectory", "&s", &directory) ? directory : "/var/lib/redis",
+                     "local", error);
   if (!g_variant_lookup (settings, "MountPoint", "&s", &directory))
     return add_dump (self, resource, error);
   if (!add_data (self, directory, "disk", error))
@@ -173,7 +179,8 @@ add_fact (Survey *self, const char *fact, const char *value, GError **error)
 
   /* A restore must not replace the files of a package. */
   if (g_str_has_prefix (fact, "file:"))
-    add_file (self, g_regex_match_simple ("^/(lib|usr(?!/local))/", subject, 0, 0) ? LIST_MENTIONS : LIST_CONFIGURATION, subject);
+    add_file (self, g_regex_match_simple ("^/(lib|usr(?!/local))/", subject, 0, 0) ? LIST_MENTIONS : LIST_CONFIGURATION,
+              subject);
   else if (g_str_has_prefix (fact, "mention:") || g_str_has_prefix (fact, "size:"))
     add_file (self, LIST_MENTIONS, subject);
   else if (g_str_has_prefix (fact, "package:"))
@@ -195,29 +202,35 @@ add_resource (Survey *self, GVariant *resource, GError **error)
 {
   BackupTask *task = self->task;
   GVariant *settings = backup_task_get_map (task, resource, "PrivateProperties", "a{sv}"), *jobs = NULL, *result;
-  const char *path = backup_bus_get_path (resource, "path"), *unit = cluster_lookup_text (settings, "ServiceName"), *fact, *value;
+  const char *path = backup_bus_get_path (resource, "path"), *unit = cluster_lookup_text (settings, "ServiceName"),
+             *fact, *value;
   GVariantIter iter;
 
   BACKUP_EACH_TEXT (entry, task, resource, "ConfigurationPaths")
-    add_file (self, LIST_CONFIGURATION, *entry);
+  add_file (self, LIST_CONFIGURATION, *entry);
   BACKUP_EACH_TEXT (entry, task, resource, "Checkpoints")
-    add_file (self, LIST_CONFIGURATION, *entry);
+  add_file (self, LIST_CONFIGURATION, *entry);
   result = backup_bus_call (task, path, "Resource", "Compare", g_variant_new ("(a{sv})", NULL), error);
   if (result == NULL)
     return FALSE;
-  if (!g_str_equal (backup_bus_get_path (result, "reference"), backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode")))
-    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("This node has not listed the files of “%s”"), cluster_lookup_text (resource, "Name"));
+  if (!g_str_equal (backup_bus_get_path (result, "reference"),
+                    backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode")))
+    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("This node has not listed the files of “%s”"),
+                        cluster_lookup_text (resource, "Name"));
   g_variant_iter_init (&iter, backup_task_get_map (task, result, "compared", "a{ss}"));
   while (g_variant_iter_next (&iter, "{&s&s}", &fact, &value))
     if (!add_fact (self, fact, value, error))
       return FALSE;
   if (*unit != '\0'
-      && (jobs = backup_bus_call (task, path, "Resource", "Control", g_variant_new ("(sa{sv}a{sv})", "list-cron-jobs", NULL, NULL), error)) == NULL)
+      && (jobs = backup_bus_call (task, path, "Resource", "Control",
+                                  g_variant_new ("(sa{sv}a{sv})", "list-cron-jobs", NULL, NULL), error))
+           == NULL)
     return FALSE;
-  g_variant_builder_add_parsed (
-    &self->resources, "{'name': <%s>, 'unit': <%s>, 'address': <%s>, 'checkpoints': <%^as>, 'cron-jobs': %v}",
-    cluster_lookup_text (resource, "Name"), unit, cluster_lookup_text (settings, "Address"),
-    backup_task_list_texts (task, resource, "Checkpoints"), backup_task_get_map (task, jobs != NULL ? jobs : result, "jobs", "aa{sv}"));
+  g_variant_builder_add_parsed (&self->resources,
+                                "{'name': <%s>, 'unit': <%s>, 'address': <%s>, 'checkpoints': <%^as>, 'cron-jobs': %v}",
+                                cluster_lookup_text (resource, "Name"), unit, cluster_lookup_text (settings, "Address"),
+                                backup_task_list_texts (task, resource, "Checkpoints"),
+                                backup_task_get_map (task, jobs != NULL ? jobs : result, "jobs", "aa{sv}"));
   return TRUE;
 }
 
@@ -233,8 +246,8 @@ add_group (Survey *self, GVariant *group, GVariant *volume, GError **error)
     if (!add_storage (self, *each, FALSE, error))
       return FALSE;
   BACKUP_EACH_TEXT (path, self->task, self->task->settings, "Paths")
-    if (!add_data (self, *path, "further", error))
-      return FALSE;
+  if (!add_data (self, *path, "further", error))
+    return FALSE;
   for (GVariant **each = resources; *each != NULL; each++)
     if (!g_str_equal (cluster_lookup_text (*each, "Type"), BACKUP_TYPE)
         && !g_str_equal (cluster_lookup_text (*each, "Name"), volume_name) && !add_resource (self, *each, error))
@@ -247,16 +260,18 @@ describe_volume (BackupTask *task, GVariant *volume)
 {
   GVariant *settings = backup_task_get_map (task, volume, "PrivateProperties", "a{sv}");
 
-  return g_variant_new_parsed ("{'resource': <%s>, 'type': <%s>, 'name': <%s>, 'size': <%s>}", cluster_lookup_text (volume, "Name"),
-                               cluster_lookup_text (volume, "Type"), cluster_lookup_text (settings, "VolumeName"),
-                               cluster_lookup_text (settings, "Size"));
+  return g_variant_new_parsed ("{'resource': <%s>, 'type': <%s>, 'name': <%s>, 'size': <%s>}",
+                               cluster_lookup_text (volume, "Name"), cluster_lookup_text (volume, "Type"),
+                               cluster_lookup_text (settings, "VolumeName"), cluster_lookup_text (settings, "Size"));
 }
 
 static GVariant *
 build_manifest (Survey *self, GVariant *volume, const char *definition)
 {
-  static const char *const keys[] = { [LIST_CONFIGURATION] = "configuration", [LIST_MENTIONS] = "mentions",
-                                      [LIST_ACCOUNTS] = "needed-accounts", [LIST_UNSAVED] = "unsaved" };
+  static const char *const keys[] = { [LIST_CONFIGURATION] = "configuration",
+                                      [LIST_MENTIONS] = "mentions",
+                                      [LIST_ACCOUNTS] = "needed-accounts",
+                                      [LIST_UNSAVED] = "unsaved" };
   static const char *const private[] = { "Repository", "Password", "PasswordIsKept", "Environment", "Series" };
   BackupTask *task = self->task;
   g_auto (GVariantDict) manifest = G_VARIANT_DICT_INIT (NULL), settings = G_VARIANT_DICT_INIT (task->settings);
@@ -272,9 +287,11 @@ build_manifest (Survey *self, GVariant *volume, const char *definition)
   g_variant_dict_insert (&manifest, "format", "u", 1);
   g_variant_dict_insert (&manifest, "group", "s", task->group);
   g_variant_dict_insert (&manifest, "cluster", "s", cluster_lookup_text (backup_bus_get_cluster (task), "Name"));
-  g_variant_dict_insert_value (&manifest, "definition", g_variant_new_take_string (backup_definition_remove_type (definition, BACKUP_TYPE)));
+  g_variant_dict_insert_value (&manifest, "definition",
+                               g_variant_new_take_string (backup_definition_remove_type (definition, BACKUP_TYPE)));
   g_variant_dict_insert_value (&manifest, "settings", g_variant_dict_end (&settings));
-  g_variant_dict_insert_value (&manifest, "packages", backup_machine_list_packages ((const char *const *) self->lists[LIST_PACKAGES]->pdata));
+  g_variant_dict_insert_value (&manifest, "packages",
+                               backup_machine_list_packages ((const char *const *) self->lists[LIST_PACKAGES]->pdata));
   g_variant_dict_insert_value (&manifest, "accounts", backup_machine_list_accounts ());
   g_variant_dict_insert_value (&manifest, "data", g_variant_builder_end (&self->data));
   g_variant_dict_insert_value (&manifest, "dumps", g_variant_builder_end (&self->dumps));
@@ -297,8 +314,9 @@ backup_contents_survey (BackupTask *task, GVariant *group, GError **error)
   g_variant_builder_init (&self.resources, G_VARIANT_TYPE ("aa{sv}"));
   backup_task_show (task, _ ("Listing the application's files"), -1);
   if (add_group (&self, group, volume, error))
-    definition = backup_bus_call (task, BACKUP_CLUSTER_PATH, "Cluster", "Export",
-                                  g_variant_new_parsed ("({'object': <%o>, 'format': <@u 3>},)", backup_bus_get_path (group, "path")), error);
+    definition = backup_bus_call (
+      task, BACKUP_CLUSTER_PATH, "Cluster", "Export",
+      g_variant_new_parsed ("({'object': <%o>, 'format': <@u 3>},)", backup_bus_get_path (group, "path")), error);
   return definition != NULL ? build_manifest (&self, volume, g_variant_get_string (definition, NULL)) : NULL;
 }
 
@@ -309,21 +327,26 @@ backup_contents_describe (BackupTask *task, GVariant *manifest)
   g_autoptr (GPtrArray) paths = backup_contents_list_paths (task, manifest);
 
   BACKUP_EACH_ENTRY (dump, task, manifest, "dumps")
-    backup_task_add (task, "notes", _ ("Dump the database “%s”"), cluster_lookup_text (*dump, "resource"));
+  backup_task_add (task, "notes", _ ("Dump the database “%s”"), cluster_lookup_text (*dump, "resource"));
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
-      backup_task_add (task, "notes", _ ("Save %s from a snapshot of the volume"), cluster_lookup_text (*data, "directory"));
-    else
-      backup_task_add (task, "warnings",
-                       _ ("No snapshot of %s is possible, so it is saved while it changes. A database there may not restore"),
-                       cluster_lookup_text (*data, "directory"));
+  if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
+    backup_task_add (task, "notes", _ ("Save %s from a snapshot of the volume"),
+                     cluster_lookup_text (*data, "directory"));
+  else
+    backup_task_add (
+      task, "warnings",
+      _ ("No snapshot of %s is possible, so it is saved while it changes. A database there may not restore"),
+      cluster_lookup_text (*data, "directory"));
   if (*configuration != NULL)
     backup_task_add (task, "notes", _ ("Save the configuration in %s, and the files that it mentions"),
                      (char *) backup_task_keep (task, g_strjoinv (", ", (char **) configuration)));
-  backup_task_add (task, "notes", "%s", _ ("Save the group's definition, its cron jobs, accounts and package versions"));
+  backup_task_add (task, "notes", "%s",
+                   _ ("Save the group's definition, its cron jobs, accounts and package versions"));
   BACKUP_EACH_TEXT (path, task, manifest, "unsaved")
-    if (!is_covered (paths, *path))
-      backup_task_add (task, "warnings", _ ("%s is not saved, because it looks like a cache or a shared mount. To save it, add --path"), *path);
+  if (!is_covered (paths, *path))
+    backup_task_add (task, "warnings",
+                     _ ("%s is not saved, because it looks like a cache or a shared mount. To save it, add --path"),
+                     *path);
 }
 
 GPtrArray *
@@ -333,11 +356,11 @@ backup_contents_list_paths (BackupTask *task, GVariant *manifest)
   GPtrArray *paths = g_ptr_array_new ();
 
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    g_ptr_array_add (all, (char *) cluster_lookup_text (*data, "path"));
+  g_ptr_array_add (all, (char *) cluster_lookup_text (*data, "path"));
   BACKUP_EACH_TEXT (path, task, manifest, "configuration")
-    g_ptr_array_add (all, (char *) *path);
+  g_ptr_array_add (all, (char *) *path);
   BACKUP_EACH_TEXT (path, task, manifest, "mentions")
-    g_ptr_array_add (all, (char *) *path);
+  g_ptr_array_add (all, (char *) *path);
   g_ptr_array_sort (all, cluster_compare_strings);
   for (guint i = 0; i < all->len; i++)
     if (!is_covered (paths, all->pdata[i]))

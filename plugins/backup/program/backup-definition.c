@@ -32,7 +32,8 @@ has_line (const char *section, const char *start)
 static gboolean
 is_local (const char *section, const char *key)
 {
-  static const char *const always[] = { "scope", "PreferredOwners", "PossibleOwners", "PlacementRules", "PrimaryRules", NULL };
+  static const char *const always[] = { "scope",          "PreferredOwners", "PossibleOwners",
+                                        "PlacementRules", "PrimaryRules",    NULL };
   static const char *const of_volumes[] = { "Source", "Network", "Port", "FirstPass", "ImportFrom", NULL };
 
   return g_strv_contains (always, key) || (has_line (section, "VolumeName = ") && g_strv_contains (of_volumes, key))
@@ -44,12 +45,14 @@ detach_line (GString *result, const char *section, const char *line, GHashTable 
 {
   const char *equals = *line != '[' && *line != '#' ? strstr (line, " = ") : NULL;
   const char *value = equals != NULL ? equals + strlen (" = ") : "";
-  g_autofree char *key = g_strndup (line, equals != NULL ? equals - line : 0), *property = g_strndup (key, strcspn (key, "."));
+  g_autofree char *key = g_strndup (line, equals != NULL ? equals - line : 0),
+                  *property = g_strndup (key, strcspn (key, "."));
   const char *name = section + strcspn (section, " ") + 1;
 
   /* The export has a comment in place of a secret property. */
   if (*section == '[' && g_str_has_prefix (line, "# "))
-    g_ptr_array_add (omitted, g_strdup_printf ("%.*s: %.*s", (int) strcspn (name, "]\n"), name, (int) strcspn (line + 2, " "), line + 2));
+    g_ptr_array_add (omitted, g_strdup_printf ("%.*s: %.*s", (int) strcspn (name, "]\n"), name,
+                                               (int) strcspn (line + 2, " "), line + 2));
   else if (g_str_equal (property, "DependsOn") || strstr (value, "(secret)") != NULL)
     g_ptr_array_add (omitted, g_strdup_printf ("%.*s: %s", (int) strcspn (name, "]\n"), name, key));
   else if (g_str_equal (key, "Address") && g_hash_table_contains (addresses, value))

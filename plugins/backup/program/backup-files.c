@@ -28,7 +28,8 @@ fail_for_missing (BackupTask *task, GVariant *backup, const char *path, GError *
   gint64 time = 0;
 
   g_variant_lookup (backup, "time", "x", &time);
-  return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("The backup of %s does not have %s. To list its files, run: cluster backup files"),
+  return backup_fail (error, CLUSTER_ERROR_NOT_FOUND,
+                      _ ("The backup of %s does not have %s. To list its files, run: cluster backup files"),
                       backup_task_format_time (task, time, "%F %R"), path);
 }
 
@@ -42,7 +43,12 @@ get_target (BackupTask *task, const char *directory, const char *path)
 
 /* restic restores nothing, and succeeds, if the backup lacks a path. */
 static gboolean
-move_out (BackupTask *task, GVariant *backup, const char *staging, const char *const *paths, const char *directory, GError **error)
+move_out (BackupTask *task,
+          GVariant *backup,
+          const char *staging,
+          const char *const *paths,
+          const char *directory,
+          GError **error)
 {
   struct stat info;
 
@@ -53,7 +59,8 @@ move_out (BackupTask *task, GVariant *backup, const char *staging, const char *c
     {
       const char *target = get_target (task, directory, paths[i]);
 
-      if (renameat2 (AT_FDCWD, backup_task_format (task, "%s%s", staging, paths[i]), AT_FDCWD, target, RENAME_NOREPLACE) != 0)
+      if (renameat2 (AT_FDCWD, backup_task_format (task, "%s%s", staging, paths[i]), AT_FDCWD, target, RENAME_NOREPLACE)
+          != 0)
         return backup_fail_on_path (error, target);
     }
   return TRUE;
@@ -74,7 +81,12 @@ list_top (BackupTask *task, const char *root)
 
 /* The owner of @directory could exchange the staging directory for a link, so it is used through its descriptor. */
 static gboolean
-restore_paths (BackupTask *task, GVariant *backup, const char *const *paths, const char *directory, guint64 bytes, GError **error)
+restore_paths (BackupTask *task,
+               GVariant *backup,
+               const char *const *paths,
+               const char *directory,
+               guint64 bytes,
+               GError **error)
 {
   char *staging = backup_task_keep (task, g_build_filename (directory, ".cluster-restore-XXXXXX", NULL));
   int fd = g_mkdtemp (staging) != NULL ? open (staging, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
@@ -85,13 +97,15 @@ restore_paths (BackupTask *task, GVariant *backup, const char *const *paths, con
   if (fd < 0)
     return backup_fail_on_path (error, directory);
   errno = EPERM;
-  if (fstat (fd, &info) != 0 || info.st_uid != geteuid () || (info.st_mode & (S_IWGRP | S_IWOTH)) != 0 || mkdir (root, 0700) != 0)
+  if (fstat (fd, &info) != 0 || info.st_uid != geteuid () || (info.st_mode & (S_IWGRP | S_IWOTH)) != 0
+      || mkdir (root, 0700) != 0)
     is_done = backup_fail_on_path (error, staging);
   else
     {
       is_done = backup_restic_restore (task, backup, paths, root, bytes, FALSE, error)
                 && move_out (task, backup, root, *paths != NULL ? paths : list_top (task, root), directory, error);
-      cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", root) }, G_MAXINT, NULL, NULL);
+      cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", root) }, G_MAXINT, NULL,
+                   NULL);
     }
   close (fd);
   rmdir (staging);
@@ -104,7 +118,9 @@ check_free (const char *path, GError **error)
   struct stat info;
 
   return lstat (path, &info) != 0
-         || backup_fail (error, CLUSTER_ERROR_EXISTS, _ ("%s exists, and a restore replaces no file. Move it away, or name another directory"), path);
+         || backup_fail (error, CLUSTER_ERROR_EXISTS,
+                         _ ("%s exists, and a restore replaces no file. Move it away, or name another directory"),
+                         path);
 }
 
 gboolean
@@ -125,7 +141,8 @@ backup_files_list (BackupTask *task, GError **error)
 
   path = backup != NULL ? make_absolute (task, path != NULL ? path : "/", error) : NULL;
   if (path != NULL)
-    json = backup_restic_run (task, CLUSTER_ARGV ("ls", "--json", "--no-lock", cluster_lookup_text (backup, "id"), path), error);
+    json = backup_restic_run (
+      task, CLUSTER_ARGV ("ls", "--json", "--no-lock", cluster_lookup_text (backup, "id"), path), error);
   if (json != NULL)
     files = backup_task_hold (task, backup_catalog_read_files (json, error));
   if (files == NULL)
@@ -145,21 +162,24 @@ backup_files_restore (BackupTask *task, GError **error)
   gint64 time = 0;
 
   for (guint i = 0; directory != NULL && paths[i] != NULL; i++)
-    if ((paths[i] = make_absolute (task, paths[i], error)) == NULL || !check_free (get_target (task, directory, paths[i]), error))
+    if ((paths[i] = make_absolute (task, paths[i], error)) == NULL
+        || !check_free (get_target (task, directory, paths[i]), error))
       return FALSE;
-  if (directory == NULL || (*paths == NULL && entries != NULL && g_dir_read_name (entries) != NULL && !check_free (directory, error)))
+  if (directory == NULL
+      || (*paths == NULL && entries != NULL && g_dir_read_name (entries) != NULL && !check_free (directory, error)))
     return FALSE;
   backup = backup_restic_choose (task, error);
   if (backup == NULL || (*paths == NULL && !backup_restic_check_room (task, backup, directory, &bytes, error)))
     return FALSE;
   g_variant_lookup (backup, "time", "x", &time);
   for (guint i = 0; task->is_plan && (i == 0 || (*paths != NULL && paths[i] != NULL)); i++)
-    backup_task_add (task, "notes", _ ("Restore %s from the backup of %s into %s on %s"), *paths != NULL ? paths[i] : "/",
-                     backup_task_format_time (task, time, "%F %R"), directory, g_get_host_name ());
+    backup_task_add (task, "notes", _ ("Restore %s from the backup of %s into %s on %s"),
+                     *paths != NULL ? paths[i] : "/", backup_task_format_time (task, time, "%F %R"), directory,
+                     g_get_host_name ());
   if (task->is_plan || !backup_make_directory (directory, error))
     return task->is_plan;
   return restore_paths (task, backup, paths, directory, bytes, error)
          && backup_task_succeed (task, _ ("Restored %s on %s from the backup of %s."),
-                                 *paths != NULL && paths[1] == NULL ? get_target (task, directory, *paths) : directory, g_get_host_name (),
-                                 backup_task_format_time (task, time, "%F %R"));
+                                 *paths != NULL && paths[1] == NULL ? get_target (task, directory, *paths) : directory,
+                                 g_get_host_name (), backup_task_format_time (task, time, "%F %R"));
 }

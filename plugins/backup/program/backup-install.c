@@ -39,7 +39,8 @@ map_file (const FTSENT *entry, GHashTable *users, GHashTable *groups, GHashTable
   guint user = map_id (users, info->st_uid), group = map_id (groups, info->st_gid);
 
   if ((user == info->st_uid && group == info->st_gid)
-      || (!S_ISDIR (info->st_mode) && info->st_nlink > 1 && !g_hash_table_add (linked, GSIZE_TO_POINTER (info->st_ino))))
+      || (!S_ISDIR (info->st_mode) && info->st_nlink > 1
+          && !g_hash_table_add (linked, GSIZE_TO_POINTER (info->st_ino))))
     return TRUE;
   return lchown (entry->fts_accpath, user, group) == 0
          && ((info->st_mode & (S_ISUID | S_ISGID)) == 0 || chmod (entry->fts_accpath, info->st_mode & ALLPERMS) == 0);
@@ -48,7 +49,8 @@ map_file (const FTSENT *entry, GHashTable *users, GHashTable *groups, GHashTable
 gboolean
 backup_install_map_owners (const char *root, GVariant *then, GVariant *now, GError **error)
 {
-  g_autoptr (GHashTable) users = pair_ids (then, now, "user:"), groups = pair_ids (then, now, "group:"), linked = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) users = pair_ids (then, now, "user:"), groups = pair_ids (then, now, "group:"),
+                         linked = g_hash_table_new (NULL, NULL);
   FTS *tree = fts_open ((char *const *) CLUSTER_ARGV (root), FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, NULL);
   gboolean is_done = tree != NULL || backup_fail_on_path (error, root);
   FTSENT *entry;
@@ -86,7 +88,8 @@ put (BackupTask *task, const char *root, const char *path, const char *kept, GEr
 
   if (!exists (source) || (exists (path) && kept == NULL))
     return TRUE;
-  if (exists (path) && (!make_parent (kept, error) || !backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", path, kept), error)))
+  if (exists (path)
+      && (!make_parent (kept, error) || !backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", path, kept), error)))
     return FALSE;
   return make_parent (path, error) && backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", source, path), error);
 }
@@ -97,11 +100,11 @@ backup_install_configuration (BackupTask *task, GVariant *manifest, const char *
   if (!make_parent (kept, error) || !backup_make_directory (kept, error))
     return FALSE;
   BACKUP_EACH_TEXT (path, task, manifest, "configuration")
-    if (!put (task, root, *path, backup_task_format (task, "%s%s", kept, *path), error))
-      return FALSE;
+  if (!put (task, root, *path, backup_task_format (task, "%s%s", kept, *path), error))
+    return FALSE;
   BACKUP_EACH_TEXT (path, task, manifest, "mentions")
-    if (!put (task, root, *path, NULL, error))
-      return FALSE;
+  if (!put (task, root, *path, NULL, error))
+    return FALSE;
   return backup_task_call (task, CLUSTER_ARGV ("systemctl", "daemon-reload"), error);
 }
 
@@ -109,16 +112,18 @@ gboolean
 backup_install_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error)
 {
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    {
-      const char *path = cluster_lookup_text (*data, "path"), *directory = cluster_lookup_text (*data, "directory");
+  {
+    const char *path = cluster_lookup_text (*data, "path"), *directory = cluster_lookup_text (*data, "directory");
 
-      if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
-        continue;
-      if (!put (task, root, path, backup_task_format (task, "%s%s", path, suffix), error))
-        return FALSE;
-      if (!exists (directory) && (!make_parent (directory, error) || (symlink (path, directory) != 0 && !backup_fail_on_path (error, directory))))
-        return FALSE;
-    }
+    if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
+      continue;
+    if (!put (task, root, path, backup_task_format (task, "%s%s", path, suffix), error))
+      return FALSE;
+    if (!exists (directory)
+        && (!make_parent (directory, error)
+            || (symlink (path, directory) != 0 && !backup_fail_on_path (error, directory))))
+      return FALSE;
+  }
   return TRUE;
 }
 
@@ -126,14 +131,16 @@ gboolean
 backup_install_revert_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error)
 {
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    {
-      const char *path = cluster_lookup_text (*data, "path"), *kept = backup_task_format (task, "%s%s", path, suffix);
+  {
+    const char *path = cluster_lookup_text (*data, "path"), *kept = backup_task_format (task, "%s%s", path, suffix);
 
-      if (exists (kept)
-          && ((exists (path) && !backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", path, backup_task_format (task, "%s%s", root, path)), error))
-              || !backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", kept, path), error)))
-        return FALSE;
-    }
+    if (exists (kept)
+        && ((exists (path)
+             && !backup_task_call (
+               task, CLUSTER_ARGV ("mv", "-T", "--", path, backup_task_format (task, "%s%s", root, path)), error))
+            || !backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", kept, path), error)))
+      return FALSE;
+  }
   return TRUE;
 }
 
@@ -150,23 +157,29 @@ get_bytes (GVariant *job, const char *key)
 gboolean
 backup_install_cron_jobs (BackupTask *task, GVariant *resource, GPtrArray *files, GError **error)
 {
-  const char *name = g_strcanon (backup_task_keep (task, g_strdup (cluster_lookup_text (resource, "name"))), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-", '_');
+  const char *name = g_strcanon (backup_task_keep (task, g_strdup (cluster_lookup_text (resource, "name"))),
+                                 G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-", '_');
   guint number = 0;
 
   BACKUP_EACH_ENTRY (job, task, resource, "cron-jobs")
-    {
-      gboolean is_script = g_regex_match_simple ("^/etc/cron\\.(hourly|daily|weekly|monthly|yearly)/[\\w-]+\\z", get_bytes (*job, "path"), G_REGEX_RAW, 0);
-      const char *path = is_script ? get_bytes (*job, "path") : backup_task_format (task, "/etc/cron.d/%s-%u", name, ++number);
-      g_autofree char *text = is_script ? g_strdup (get_bytes (*job, "detail"))
-                                        : g_strdup_printf ("%s\n%s %s %s\n", get_bytes (*job, "detail"), get_bytes (*job, "schedule"),
-                                                           get_bytes (*job, "user"), get_bytes (*job, "command"));
+  {
+    gboolean is_script = g_regex_match_simple ("^/etc/cron\\.(hourly|daily|weekly|monthly|yearly)/[\\w-]+\\z",
+                                               get_bytes (*job, "path"), G_REGEX_RAW, 0);
+    const char *path =
+      is_script ? get_bytes (*job, "path") : backup_task_format (task, "/etc/cron.d/%s-%u", name, ++number);
+    g_autofree char *text =
+      is_script ? g_strdup (get_bytes (*job, "detail"))
+                : g_strdup_printf ("%s\n%s %s %s\n", get_bytes (*job, "detail"), get_bytes (*job, "schedule"),
+                                   get_bytes (*job, "user"), get_bytes (*job, "command"));
 
-      if (cluster_lookup_flag (*job, "packaged") || *text == '\0')
-        continue;
-      if (!make_parent (path, error)
-          || (!exists (path) && !g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, is_script ? 0700 : 0600, error)))
-        return FALSE;
-      g_ptr_array_add (files, (char *) path);
-    }
+    if (cluster_lookup_flag (*job, "packaged") || *text == '\0')
+      continue;
+    if (!make_parent (path, error)
+        || (!exists (path)
+            && !g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, is_script ? 0700 : 0600,
+                                          error)))
+      return FALSE;
+    g_ptr_array_add (files, (char *) path);
+  }
   return TRUE;
 }

@@ -8,11 +8,15 @@
 /* Gives each file the ID that its owner and group have in @now instead of @then. Both are as
  * backup_machine_list_accounts() returns them. */
 gboolean backup_install_map_owners (const char *root, GVariant *then, GVariant *now, GError **error);
-/* The configuration replaces this node's, which is kept in @kept. A file that it only mentions is added if it is missing. */
-gboolean backup_install_configuration (BackupTask *task, GVariant *manifest, const char *root, const char *kept, GError **error);
+/* The configuration replaces this node's, which is kept in @kept. A file that it only mentions is added if it is
+ * missing. */
+gboolean
+backup_install_configuration (BackupTask *task, GVariant *manifest, const char *root, const char *kept, GError **error);
 /* Exchanges the data that is on no volume. This node's is kept beside it, with @suffix. */
-gboolean backup_install_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error);
+gboolean
+backup_install_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error);
 /* Undoes that. */
-gboolean backup_install_revert_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error);
+gboolean
+backup_install_revert_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error);
 /* Writes the cron jobs of the manifest's @resource that no package brings. @files gets their paths. */
 gboolean backup_install_cron_jobs (BackupTask *task, GVariant *resource, GPtrArray *files, GError **error);

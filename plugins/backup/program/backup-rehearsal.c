@@ -18,7 +18,8 @@
 static GVariant *
 read_manifest (BackupTask *task, GError **error)
 {
-  return backup_task_hold (task, backup_read_dictionary (backup_task_format (task, "%s" BACKUP_MANIFEST, task->scratch), error));
+  return backup_task_hold (
+    task, backup_read_dictionary (backup_task_format (task, "%s" BACKUP_MANIFEST, task->scratch), error));
 }
 
 static gboolean
@@ -34,7 +35,9 @@ start_database (BackupTask *task, const char *kind, const char *path, GError **e
 {
   const char *work = backup_task_format (task, "%s/work", task->scratch);
   g_autofree char *said = cluster_run_for_output (
-    &(ClusterRun){ .argv = CLUSTER_ARGV (BACKUP_DATABASE_PROGRAM, kind, path, work), .name = kind, .starts_daemon = TRUE }, G_MAXINT, error);
+    &(ClusterRun){
+      .argv = CLUSTER_ARGV (BACKUP_DATABASE_PROGRAM, kind, path, work), .name = kind, .starts_daemon = TRUE },
+    G_MAXINT, error);
 
   if (said != NULL)
     g_print ("%s", said);
@@ -78,11 +81,14 @@ backup_rehearsal_start_databases (BackupTask *task, GError **error)
   if (manifest == NULL || !backup_view_isolate (task, manifest, task->scratch, error))
     return FALSE;
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    if (!start_databases_in (task, cluster_lookup_text (*data, "path"), error))
-      return FALSE;
+  if (!start_databases_in (task, cluster_lookup_text (*data, "path"), error))
+    return FALSE;
   BACKUP_EACH_ENTRY (dump, task, manifest, "dumps")
-    if (!start_database (task, "load", backup_task_format (task, "%s" BACKUP_CONTENTS "/%s", task->scratch, cluster_lookup_text (*dump, "file")), error))
-      return FALSE;
+  if (!start_database (
+        task, "load",
+        backup_task_format (task, "%s" BACKUP_CONTENTS "/%s", task->scratch, cluster_lookup_text (*dump, "file")),
+        error))
+    return FALSE;
   return TRUE;
 }
 
@@ -90,8 +96,8 @@ static gboolean
 check_complete (BackupTask *task, GVariant *manifest, GError **error)
 {
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    if (!has_file (task->scratch, cluster_lookup_text (*data, "path")))
-      return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("The backup lacks %s"), cluster_lookup_text (*data, "path"));
+  if (!has_file (task->scratch, cluster_lookup_text (*data, "path")))
+    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("The backup lacks %s"), cluster_lookup_text (*data, "path"));
   return TRUE;
 }
 
@@ -104,25 +110,32 @@ backup_rehearsal_run (BackupTask *task, GError **error)
   g_auto (GStrv) databases = NULL;
   guint64 bytes;
 
-  if (backup != NULL && backup_make_directory (task->scratch, error) && backup_restic_check_room (task, backup, BACKUP_SCRATCH, &bytes, error)
+  if (backup != NULL && backup_make_directory (task->scratch, error)
+      && backup_restic_check_room (task, backup, BACKUP_SCRATCH, &bytes, error)
       && backup_restic_restore (task, backup, CLUSTER_ARGV (NULL), task->scratch, bytes, TRUE, error))
     manifest = read_manifest (task, error);
   if (manifest == NULL || !check_complete (task, manifest, error))
     return FALSE;
   backup_task_show (task, _ ("Starting the databases"), -1);
-  if (!backup_task_run (task, &(ClusterRun){ .argv = CLUSTER_ARGV (BACKUP_PROGRAM, "start-databases", task->id), .accepts_any_status = TRUE }, &result, error))
+  if (!backup_task_run (
+        task,
+        &(ClusterRun){ .argv = CLUSTER_ARGV (BACKUP_PROGRAM, "start-databases", task->id), .accepts_any_status = TRUE },
+        &result, error))
     return FALSE;
   if (result.exit_code != 0)
-    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("A database does not work after the restore: %s"), result.reason);
+    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("A database does not work after the restore: %s"),
+                        result.reason);
   databases = g_strsplit (g_strchomp (result.output), "\n", -1);
   g_variant_lookup (backup, "time", "x", &time);
-  backup_task_add (task, "notes", _ ("Restored and verified %s from the backup of %s"), backup_task_format_size (task, bytes),
-                   backup_task_format_time (task, time, "%F %R"));
+  backup_task_add (task, "notes", _ ("Restored and verified %s from the backup of %s"),
+                   backup_task_format_size (task, bytes), backup_task_format_time (task, time, "%F %R"));
   for (guint i = 0; databases[i] != NULL; i++)
-    backup_task_add (task, "notes", _ ("Started the database without a network, and read its tables: %s"), databases[i]);
+    backup_task_add (task, "notes", _ ("Started the database without a network, and read its tables: %s"),
+                     databases[i]);
   /* The verification stands in for the copy to a new volume. */
   seconds = (g_get_monotonic_time () - start) / G_USEC_PER_SEC + 1;
   g_variant_dict_insert (task->status, "seconds", "x", seconds);
   return backup_task_succeed (task, _ ("The backup works. A real restore would take about %s."),
-                              seconds < 120 ? backup_task_format (task, "%d s", (int) seconds) : backup_task_format (task, "%d min", (int) (seconds / 60)));
+                              seconds < 120 ? backup_task_format (task, "%d s", (int) seconds)
+                                            : backup_task_format (task, "%d min", (int) (seconds / 60)));
 }

@@ -86,12 +86,12 @@ build_environment (BackupTask *task, const char *password)
   GStrv environment = g_get_environ ();
 
   BACKUP_EACH_TEXT (entry, task, task->settings, "Environment")
-    {
-      g_auto (GStrv) parts = g_strsplit (*entry, "=", 2);
+  {
+    g_auto (GStrv) parts = g_strsplit (*entry, "=", 2);
 
-      if (g_strv_length (parts) == 2 && *parts[0] != '\0')
-        environment = g_environ_setenv (environment, parts[0], parts[1], TRUE);
-    }
+    if (g_strv_length (parts) == 2 && *parts[0] != '\0')
+      environment = g_environ_setenv (environment, parts[0], parts[1], TRUE);
+  }
   for (guint i = 0; i < G_N_ELEMENTS (fixed); i++)
     environment = g_environ_setenv (environment, fixed[i][0], fixed[i][1], TRUE);
   return environment;
@@ -127,13 +127,18 @@ run (Watch *watch, const char *const *arguments, GError **error)
   argv = g_strv_builder_end (builder);
   watch->stalled = stalled;
   if (*cluster_lookup_text (task->settings, "Repository") == '\0' || *password == '\0')
-    backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s", _ ("No repository is known. Name one with --repository and --password"));
+    backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s",
+                 _ ("No repository is known. Name one with --repository and --password"));
   else if (!backup_machine_has_program ("restic"))
-    backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("Node “%s” lacks restic. Run there: apt install restic"), g_get_host_name ());
+    backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("Node “%s” lacks restic. Run there: apt install restic"),
+                 g_get_host_name ());
   else if (backup_task_run (task,
-                            &(ClusterRun){ .argv = (const char *const *) argv, .name = "restic",
-                                           .environment = (const char *const *) environment, .cancellable = stalled,
-                                           .tick = on_tick, .tick_data = watch },
+                            &(ClusterRun){ .argv = (const char *const *) argv,
+                                           .name = "restic",
+                                           .environment = (const char *const *) environment,
+                                           .cancellable = stalled,
+                                           .tick = on_tick,
+                                           .tick_data = watch },
                             &result, &cause))
     return backup_task_keep (task, g_steal_pointer (&result.output));
   else if (g_cancellable_is_cancelled (stalled))
@@ -164,7 +169,9 @@ backup_restic_apply_input (BackupTask *task)
   /* Another repository gets nothing of this one. */
   if (*repository != '\0' && !g_str_equal (repository, cluster_lookup_text (task->settings, "Repository")))
     changes = backup_task_merge (
-      task, backup_task_hold (task, g_variant_new_parsed ("{'Password': <''>, 'Series': <''>, 'Environment': <@as []>}")), changes);
+      task,
+      backup_task_hold (task, g_variant_new_parsed ("{'Password': <''>, 'Series': <''>, 'Environment': <@as []>}")),
+      changes);
   return backup_task_merge (task, task->settings, changes);
 }
 
@@ -215,7 +222,8 @@ backup_restic_read_manifest (BackupTask *task, GVariant *backup, GError **error)
 {
   const char *text = backup_restic_run (
     task, CLUSTER_ARGV ("dump", "--no-lock", "--quiet", cluster_lookup_text (backup, "id"), BACKUP_MANIFEST), error);
-  GVariant *manifest = text != NULL ? backup_task_hold (task, g_variant_parse (G_VARIANT_TYPE_VARDICT, text, NULL, NULL, error)) : NULL;
+  GVariant *manifest =
+    text != NULL ? backup_task_hold (task, g_variant_parse (G_VARIANT_TYPE_VARDICT, text, NULL, NULL, error)) : NULL;
   guint format = 0;
 
   if (manifest == NULL || (g_variant_lookup (manifest, "format", "u", &format) && format == MANIFEST_FORMAT))
@@ -228,7 +236,8 @@ backup_restic_read_manifest (BackupTask *task, GVariant *backup, GError **error)
 gboolean
 backup_restic_check_room (BackupTask *task, GVariant *backup, const char *directory, guint64 *bytes, GError **error)
 {
-  const char *json = backup_restic_run (task, CLUSTER_ARGV ("stats", "--json", "--no-lock", cluster_lookup_text (backup, "id")), error);
+  const char *json =
+    backup_restic_run (task, CLUSTER_ARGV ("stats", "--json", "--no-lock", cluster_lookup_text (backup, "id")), error);
   struct statvfs info;
   guint64 needed;
 
@@ -241,16 +250,19 @@ backup_restic_check_room (BackupTask *task, GVariant *backup, const char *direct
   needed = *bytes + (guint64) MAX (backup_catalog_find_number (json, "total_file_count"), 0) * info.f_frsize
            + MIN (info.f_blocks * info.f_frsize / 20, 10 * GIB);
   return needed <= info.f_bavail * info.f_frsize
-         || backup_fail (error, CLUSTER_ERROR_STORAGE_FULL,
-                         _ ("The restore needs %s in %s, which has %s free. Free some space, or mount a larger file system there"),
-                         backup_task_format_size (task, needed), directory, backup_task_format_size (task, info.f_bavail * info.f_frsize));
+         || backup_fail (
+           error, CLUSTER_ERROR_STORAGE_FULL,
+           _ ("The restore needs %s in %s, which has %s free. Free some space, or mount a larger file system there"),
+           backup_task_format_size (task, needed), directory,
+           backup_task_format_size (task, info.f_bavail * info.f_frsize));
 }
 
 gboolean
 backup_restic_save (BackupTask *task, const GPtrArray *paths, const char *parent, const char **id, GError **error)
 {
   const char *list = backup_task_format (task, "%s/paths", task->directory);
-  Watch watch = { task, .activity = _ ("Saving the files"), .output = backup_task_format (task, "%s/output", task->directory) };
+  Watch watch = { task, .activity = _ ("Saving the files"),
+                  .output = backup_task_format (task, "%s/output", task->directory) };
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autoptr (GString) text = g_string_new (NULL);
   g_auto (GStrv) arguments = NULL;
@@ -265,24 +277,34 @@ backup_restic_save (BackupTask *task, const GPtrArray *paths, const char *parent
   if (parent != NULL)
     g_strv_builder_add_many (builder, "--parent", parent, NULL);
   BACKUP_EACH_TEXT (pattern, task, task->settings, "Exclude")
-    g_strv_builder_add_many (builder, "--exclude", *pattern, NULL);
+  g_strv_builder_add_many (builder, "--exclude", *pattern, NULL);
   arguments = g_strv_builder_end (builder);
   backup_task_show (task, watch.activity, 0);
-  is_done = g_file_set_contents (list, text->str, (gssize) text->len, error) && run (&watch, (const char *const *) arguments, error) != NULL;
+  is_done = g_file_set_contents (list, text->str, (gssize) text->len, error)
+            && run (&watch, (const char *const *) arguments, error) != NULL;
   tail = read_tail (watch.output);
   unlink (watch.output);
   *id = backup_task_keep (task, backup_catalog_find_text (tail, "snapshot_id"));
   if (!is_done || *id == NULL)
     return is_done && backup_fail (error, CLUSTER_ERROR_FAILED, "%s", _ ("restic has not saved a snapshot"));
-  g_variant_dict_insert (task->status, "bytes", "x", (gint64) backup_catalog_find_number (tail, "total_bytes_processed"));
-  g_variant_dict_insert (task->status, "unchanged-files", "x", (gint64) backup_catalog_find_number (tail, "files_unmodified"));
-  g_variant_dict_insert (task->status, "read-files", "x",
-                         (gint64) (backup_catalog_find_number (tail, "files_new") + backup_catalog_find_number (tail, "files_changed")));
+  g_variant_dict_insert (task->status, "bytes", "x",
+                         (gint64) backup_catalog_find_number (tail, "total_bytes_processed"));
+  g_variant_dict_insert (task->status, "unchanged-files", "x",
+                         (gint64) backup_catalog_find_number (tail, "files_unmodified"));
+  g_variant_dict_insert (
+    task->status, "read-files", "x",
+    (gint64) (backup_catalog_find_number (tail, "files_new") + backup_catalog_find_number (tail, "files_changed")));
   return TRUE;
 }
 
 gboolean
-backup_restic_restore (BackupTask *task, GVariant *backup, const char *const *paths, const char *target, guint64 bytes, gboolean verifies, GError **error)
+backup_restic_restore (BackupTask *task,
+                       GVariant *backup,
+                       const char *const *paths,
+                       const char *target,
+                       guint64 bytes,
+                       gboolean verifies,
+                       GError **error)
 {
   g_autoptr (GRegex) wildcard = g_regex_new ("[][*?\\\\]", 0, 0, NULL);
   Watch watch = { task, .activity = _ ("Restoring the files"), .bytes = bytes };
@@ -292,7 +314,9 @@ backup_restic_restore (BackupTask *task, GVariant *backup, const char *const *pa
   g_strv_builder_add_many (builder, "restore", "--no-lock", "--quiet", "--target", target,
                            cluster_lookup_text (backup, "id"), verifies ? "--verify" : NULL, NULL);
   for (guint i = 0; paths[i] != NULL; i++)
-    g_strv_builder_add_many (builder, "--include", backup_task_keep (task, g_regex_replace (wildcard, paths[i], -1, 0, "\\\\\\0", 0, NULL)), NULL);
+    g_strv_builder_add_many (builder, "--include",
+                             backup_task_keep (task, g_regex_replace (wildcard, paths[i], -1, 0, "\\\\\\0", 0, NULL)),
+                             NULL);
   arguments = g_strv_builder_end (builder);
   backup_task_show (task, watch.activity, bytes > 0 ? 0 : -1);
   return run (&watch, (const char *const *) arguments, error) != NULL;

@@ -18,8 +18,16 @@ GVariant *backup_restic_list (BackupTask *task, GError **error);
 GVariant *backup_restic_choose (BackupTask *task, GError **error);
 GVariant *backup_restic_read_manifest (BackupTask *task, GVariant *backup, GError **error);
 /* Sets @bytes to the size of @backup, and fails unless that fits below @directory. */
-gboolean backup_restic_check_room (BackupTask *task, GVariant *backup, const char *directory, guint64 *bytes, GError **error);
+gboolean
+backup_restic_check_room (BackupTask *task, GVariant *backup, const char *directory, guint64 *bytes, GError **error);
 /* Saves @paths. @id is set if restic has written a snapshot, which it also does if some files could not be read. */
-gboolean backup_restic_save (BackupTask *task, const GPtrArray *paths, const char *parent, const char **id, GError **error);
+gboolean
+backup_restic_save (BackupTask *task, const GPtrArray *paths, const char *parent, const char **id, GError **error);
 /* Restores @paths, or everything if that list is empty, below @target. @bytes is for the progress, or 0. */
-gboolean backup_restic_restore (BackupTask *task, GVariant *backup, const char *const *paths, const char *target, guint64 bytes, gboolean verifies, GError **error);
+gboolean backup_restic_restore (BackupTask *task,
+                                GVariant *backup,
+                                const char *const *paths,
+                                const char *target,
+                                guint64 bytes,
+                                gboolean verifies,
+                                GError **error);

@@ -28,7 +28,8 @@ has_volume (const BackupRestore *self)
 static const char *
 get_volume_name (BackupRestore *self)
 {
-  g_autofree char *stem = g_strcanon (g_strndup (self->task->group, 24), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-", '_');
+  g_autofree char *stem =
+    g_strcanon (g_strndup (self->task->group, 24), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-", '_');
 
   return backup_task_format (self->task, "%s%s-%s", g_ascii_isalnum (*stem) ? "" : "v", stem, self->stamp);
 }
@@ -37,12 +38,15 @@ get_volume_name (BackupRestore *self)
 static const char *
 get_attribute (BackupTask *task, const char *node, const char *name, GError **error)
 {
-  GVariant *list = backup_bus_call (task, BACKUP_CLUSTER_PATH, "Cluster", "ListAttributes",
-                                    g_variant_new_parsed ("({'node': <%s>, 'name': <%s>, 'linearizable': <true>},)", node, name), error);
+  GVariant *list = backup_bus_call (
+    task, BACKUP_CLUSTER_PATH, "Cluster", "ListAttributes",
+    g_variant_new_parsed ("({'node': <%s>, 'name': <%s>, 'linearizable': <true>},)", node, name), error);
 
   if (list == NULL)
     return NULL;
-  return g_variant_n_children (list) > 0 ? cluster_lookup_text (backup_task_hold (task, g_variant_get_child_value (list, 0)), "value") : "";
+  return g_variant_n_children (list) > 0
+           ? cluster_lookup_text (backup_task_hold (task, g_variant_get_child_value (list, 0)), "value")
+           : "";
 }
 
 static gboolean
@@ -53,10 +57,13 @@ check_pool (BackupRestore *self, GVariant *node, const char *size, GError **erro
   GVariant *reply = NULL;
 
   if (pool != NULL)
-    reply = backup_bus_control (task, cluster_lookup_text (self->volume, "type"), node, "check-pool",
-                                g_variant_new_parsed ("{'VolumeName': <%s>, 'Size': <%s>, 'pool': <%s>}", get_volume_name (self), size, pool), error);
+    reply = backup_bus_control (
+      task, cluster_lookup_text (self->volume, "type"), node, "check-pool",
+      g_variant_new_parsed ("{'VolumeName': <%s>, 'Size': <%s>, 'pool': <%s>}", get_volume_name (self), size, pool),
+      error);
   if (reply != NULL && *cluster_lookup_text (reply, "reservation") != '\0')
-    backup_task_add (task, "notes", _ ("%s (on %s)"), cluster_lookup_text (reply, "reservation"), cluster_lookup_text (node, "Name"));
+    backup_task_add (task, "notes", _ ("%s (on %s)"), cluster_lookup_text (reply, "reservation"),
+                     cluster_lookup_text (node, "Name"));
   return reply != NULL;
 }
 
@@ -73,23 +80,28 @@ static gboolean
 plan_volume (BackupRestore *self, GVariant *present, GError **error)
 {
   BackupTask *task = self->task;
-  const char **owners = present != NULL ? backup_task_list_texts (task, present, "PossibleOwners") : backup_task_keep (task, g_new0 (const char *, 1));
+  const char **owners = present != NULL ? backup_task_list_texts (task, present, "PossibleOwners")
+                                        : backup_task_keep (task, g_new0 (const char *, 1));
   const char *named = cluster_lookup_text (task->input, "second-node");
   GVariant *here = backup_bus_get_local_node (task);
 
   BACKUP_EACH_ENTRY (node, task, task->objects, "Node")
-    if (self->second == NULL && !g_variant_equal (*node, here) && cluster_lookup_flag (*node, "CanHost")
-        && g_str_equal (cluster_lookup_text (*node, "State"), "up") && (*named == '\0' || g_str_equal (named, cluster_lookup_text (*node, "Name")))
-        && (*owners == NULL || g_strv_contains (owners, backup_bus_get_path (*node, "path"))))
-      self->second = *node;
+  if (self->second == NULL && !g_variant_equal (*node, here) && cluster_lookup_flag (*node, "CanHost")
+      && g_str_equal (cluster_lookup_text (*node, "State"), "up")
+      && (*named == '\0' || g_str_equal (named, cluster_lookup_text (*node, "Name")))
+      && (*owners == NULL || g_strv_contains (owners, backup_bus_get_path (*node, "path"))))
+    self->second = *node;
   if (self->second == NULL || (*owners != NULL && !g_strv_contains (owners, backup_bus_get_path (here, "path"))))
-    return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, "%s",
-                        _ ("The volume needs two nodes that are up and may have it. Name them with --node and --second-node, or restore the files with --to"));
-  backup_task_add (task, "notes", _ ("Copy the data to the new volume “%s” of %s on %s, %s"), get_volume_name (self), get_size (self),
-                   cluster_lookup_text (here, "Name"), cluster_lookup_text (self->second, "Name"));
+    return backup_fail (
+      error, CLUSTER_ERROR_INVALID_STATE, "%s",
+      _ (
+        "The volume needs two nodes that are up and may have it. Name them with --node and --second-node, or restore the files with --to"));
+  backup_task_add (task, "notes", _ ("Copy the data to the new volume “%s” of %s on %s, %s"), get_volume_name (self),
+                   get_size (self), cluster_lookup_text (here, "Name"), cluster_lookup_text (self->second, "Name"));
   if (present != NULL)
-    backup_task_add (task, "notes", _ ("Keep the present volume until you run: cluster volume delete %s"),
-                     cluster_lookup_text (backup_task_get_map (task, present, "PrivateProperties", "a{sv}"), "VolumeName"));
+    backup_task_add (
+      task, "notes", _ ("Keep the present volume until you run: cluster volume delete %s"),
+      cluster_lookup_text (backup_task_get_map (task, present, "PrivateProperties", "a{sv}"), "VolumeName"));
   return check_pool (self, here, get_size (self), error) && check_pool (self, self->second, get_size (self), error);
 }
 
@@ -97,15 +109,18 @@ plan_volume (BackupRestore *self, GVariant *present, GError **error)
 static gboolean
 check_directories (BackupRestore *self, GVariant *present, GError **error)
 {
-  BACKUP_EACH_TEXT (directory, self->task, backup_task_get_map (self->task, present, "PrivateProperties", "a{sv}"), "Directories")
-    {
-      gboolean is_saved = FALSE;
+  BACKUP_EACH_TEXT (directory, self->task, backup_task_get_map (self->task, present, "PrivateProperties", "a{sv}"),
+                    "Directories")
+  {
+    gboolean is_saved = FALSE;
 
-      BACKUP_EACH_ENTRY (data, self->task, self->manifest, "data")
-        is_saved |= g_str_equal (cluster_lookup_text (*data, "directory"), *directory) && g_str_equal (cluster_lookup_text (*data, "kind"), "volume");
-      if (!is_saved)
-        return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("The volume has gained %s since this backup. Restore the files with --to"), *directory);
-    }
+    BACKUP_EACH_ENTRY (data, self->task, self->manifest, "data")
+    is_saved |= g_str_equal (cluster_lookup_text (*data, "directory"), *directory)
+                && g_str_equal (cluster_lookup_text (*data, "kind"), "volume");
+    if (!is_saved)
+      return backup_fail (error, CLUSTER_ERROR_INVALID_STATE,
+                          _ ("The volume has gained %s since this backup. Restore the files with --to"), *directory);
+  }
   return TRUE;
 }
 
@@ -117,25 +132,29 @@ plan_data (BackupRestore *self, GVariant *group, GError **error)
   gboolean is_restorable = group == NULL || (present != NULL) == has_volume (self), is_alone = !has_volume (self);
 
   BACKUP_EACH_ENTRY (data, task, self->manifest, "data")
-    {
-      const char *path = cluster_lookup_text (*data, "path"), *kind = cluster_lookup_text (*data, "kind");
-      g_autoptr (MountEntry) mount = mount_table_find_target (path);
+  {
+    const char *path = cluster_lookup_text (*data, "path"), *kind = cluster_lookup_text (*data, "kind");
+    g_autoptr (MountEntry) mount = mount_table_find_target (path);
 
-      if (g_str_equal (kind, "volume"))
-        continue;
-      is_restorable &= mount == NULL && !g_str_equal (kind, "disk");
-      backup_task_add (task, "notes", _ ("Replace %s on %s. Its present files are kept in %s.before-restore-%s"), path,
-                       cluster_lookup_text (backup_bus_get_local_node (task), "Name"), path, self->stamp);
-    }
+    if (g_str_equal (kind, "volume"))
+      continue;
+    is_restorable &= mount == NULL && !g_str_equal (kind, "disk");
+    backup_task_add (task, "notes", _ ("Replace %s on %s. Its present files are kept in %s.before-restore-%s"), path,
+                     cluster_lookup_text (backup_bus_get_local_node (task), "Name"), path, self->stamp);
+  }
   /* The replicas of a database would keep their data. */
   if (!is_restorable || (is_alone && strstr (cluster_lookup_text (self->manifest, "definition"), "\nClone = ") != NULL))
-    return backup_fail (error, CLUSTER_ERROR_UNSUPPORTED, "%s",
-                        _ ("The cluster does not replace the data of a disk, of a replicated database, or of a group whose storage has changed. "
-                           "Restore the files with --to, and put them in place"));
+    return backup_fail (
+      error, CLUSTER_ERROR_UNSUPPORTED, "%s",
+      _ (
+        "The cluster does not replace the data of a disk, of a replicated database, or of a group whose storage has changed. "
+        "Restore the files with --to, and put them in place"));
   BACKUP_EACH_ENTRY (dump, task, self->manifest, "dumps")
-    backup_task_add (task, "warnings", _ ("The database “%s” is left as it is. To get its dump, restore %s with --to"),
-                     cluster_lookup_text (*dump, "resource"), backup_task_format (task, BACKUP_CONTENTS "/%s", cluster_lookup_text (*dump, "file")));
-  return !has_volume (self) || ((present == NULL || check_directories (self, present, error)) && plan_volume (self, present, error));
+  backup_task_add (task, "warnings", _ ("The database “%s” is left as it is. To get its dump, restore %s with --to"),
+                   cluster_lookup_text (*dump, "resource"),
+                   backup_task_format (task, BACKUP_CONTENTS "/%s", cluster_lookup_text (*dump, "file")));
+  return !has_volume (self)
+         || ((present == NULL || check_directories (self, present, error)) && plan_volume (self, present, error));
 }
 
 /* Returns whether @resource is as wanted. @percent is set while it imports. */
@@ -143,19 +162,19 @@ static gboolean
 has_arrived (BackupTask *task, GVariant *resource, const char *state, guint *percent, GError **error)
 {
   BACKUP_EACH_ENTRY (health, task, resource, "Health")
-    {
-      const char *key, *message;
-      GVariantIter iter;
+  {
+    const char *key, *message;
+    GVariantIter iter;
 
-      g_variant_lookup (backup_task_get_map (task, *health, "figures", "a{sv}"), "import-percent", "u", percent);
-      g_variant_iter_init (&iter, backup_task_get_map (task, *health, "degradations", "a(sss)"));
-      while (g_str_equal (state, "online") && g_variant_iter_next (&iter, "(&s&s&s)", &key, &message, NULL))
-        if (g_str_equal (key, "import-failed"))
-          return backup_fail (error, CLUSTER_ERROR_FAILED, "%s", message);
-    }
+    g_variant_lookup (backup_task_get_map (task, *health, "figures", "a{sv}"), "import-percent", "u", percent);
+    g_variant_iter_init (&iter, backup_task_get_map (task, *health, "degradations", "a(sss)"));
+    while (g_str_equal (state, "online") && g_variant_iter_next (&iter, "(&s&s&s)", &key, &message, NULL))
+      if (g_str_equal (key, "import-failed"))
+        return backup_fail (error, CLUSTER_ERROR_FAILED, "%s", message);
+  }
   if (g_str_equal (cluster_lookup_text (resource, "State"), "failed") && g_str_equal (state, "online"))
-    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("“%s” did not come online: %s"), cluster_lookup_text (resource, "Name"),
-                        cluster_lookup_text (resource, "StateDetail"));
+    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("“%s” did not come online: %s"),
+                        cluster_lookup_text (resource, "Name"), cluster_lookup_text (resource, "StateDetail"));
   return g_str_equal (cluster_lookup_text (resource, "State"), state);
 }
 
@@ -163,14 +182,17 @@ has_arrived (BackupTask *task, GVariant *resource, const char *state, guint *per
 static char *
 look (BackupTask *task, const char *state, guint *percent, GError **error)
 {
-  g_autoptr (BackupTask) glance = backup_task_new (task->id, task->directory, g_variant_new_parsed ("{'input': <{'group': <%s>}>}", task->group));
+  g_autoptr (BackupTask) glance =
+    backup_task_new (task->id, task->directory, g_variant_new_parsed ("{'input': <{'group': <%s>}>}", task->group));
   GVariant *group = backup_bus_get_group (glance, FALSE, error);
   g_autoptr (GError) cause = NULL;
   const char *awaited = "";
 
-  for (GVariant **each = group != NULL ? backup_bus_list_resources (glance, group) : NULL; each != NULL && *each != NULL && cause == NULL; each++)
+  for (GVariant **each = group != NULL ? backup_bus_list_resources (glance, group) : NULL;
+       each != NULL && *each != NULL && cause == NULL; each++)
     if (!has_arrived (glance, *each, state, percent, &cause))
-      awaited = backup_task_format (glance, "%s: %s", cluster_lookup_text (*each, "Name"), cluster_lookup_text (*each, "Reason"));
+      awaited = backup_task_format (glance, "%s: %s", cluster_lookup_text (*each, "Name"),
+                                    cluster_lookup_text (*each, "Reason"));
   if (cause == NULL)
     return group != NULL ? g_strdup (awaited) : NULL;
   g_propagate_error (error, g_steal_pointer (&cause));
@@ -199,7 +221,10 @@ bring (BackupTask *task, const char *state, GError **error)
       if (g_get_monotonic_time () > end)
         return backup_fail (error, CLUSTER_ERROR_TIMED_OUT, _ ("The group still waits for %s"), awaited);
       shown = percent;
-      backup_task_show (task, !is_start ? _ ("Stopping the group") : percent < 100 ? _ ("Copying the data") : _ ("Starting the group"),
+      backup_task_show (task,
+                        !is_start       ? _ ("Stopping the group")
+                        : percent < 100 ? _ ("Copying the data")
+                                        : _ ("Starting the group"),
                         percent < 100 ? (int) percent : -1);
     }
 }
@@ -207,7 +232,8 @@ bring (BackupTask *task, const char *state, GError **error)
 static GVariant *
 find_volume (BackupTask *task, GError **error)
 {
-  GVariant *group = backup_bus_get_group (task, FALSE, error), *volume = group != NULL ? backup_bus_find_volume (task, group) : NULL;
+  GVariant *group = backup_bus_get_group (task, FALSE, error),
+           *volume = group != NULL ? backup_bus_find_volume (task, group) : NULL;
 
   if (group != NULL && volume == NULL)
     backup_fail (error, CLUSTER_ERROR_CONFLICT, _ ("Group “%s” has changed. Repeat the command"), task->group);
@@ -218,25 +244,32 @@ static gboolean
 switch_volume (BackupRestore *self, GError **error)
 {
   BackupTask *task = self->task;
-  g_autoptr (GVariantBuilder) sources = g_variant_builder_new (G_VARIANT_TYPE ("a{ss}")), directories = g_variant_builder_new (G_VARIANT_TYPE_STRING_ARRAY);
+  g_autoptr (GVariantBuilder) sources = g_variant_builder_new (G_VARIANT_TYPE ("a{ss}")),
+                              directories = g_variant_builder_new (G_VARIANT_TYPE_STRING_ARRAY);
   GVariant *volume = find_volume (task, error);
 
   if (volume == NULL)
     return FALSE;
   /* The promotion scores of the earlier volume would let the engine promote the empty one. */
   BACKUP_EACH_ENTRY (node, task, task->objects, "Node")
-    backup_bus_call (task, BACKUP_CLUSTER_PATH, "Cluster", "DeleteAttribute",
-                     g_variant_new ("(ssa{sv})", cluster_lookup_text (*node, "Name"), backup_task_format (task, "master-%s", cluster_lookup_text (volume, "Name")), NULL), NULL);
+  backup_bus_call (task, BACKUP_CLUSTER_PATH, "Cluster", "DeleteAttribute",
+                   g_variant_new ("(ssa{sv})", cluster_lookup_text (*node, "Name"),
+                                  backup_task_format (task, "master-%s", cluster_lookup_text (volume, "Name")), NULL),
+                   NULL);
   BACKUP_EACH_ENTRY (data, task, self->manifest, "data")
-    if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
-      {
-        g_variant_builder_add (directories, "s", cluster_lookup_text (*data, "directory"));
-        g_variant_builder_add (sources, "{ss}", cluster_lookup_text (*data, "directory"), backup_task_format (task, "%s%s", self->root, cluster_lookup_text (*data, "path")));
-      }
-  return backup_bus_change (task, volume, "SetPrivateProperties",
-                            g_variant_new_parsed ("{'VolumeName': <%s>, 'Size': <%s>, 'Port': <@u 0>, 'Source': <%s>, 'Directories': %v, 'ImportFrom': %v}",
-                                                  get_volume_name (self), get_size (self), cluster_lookup_text (backup_bus_get_local_node (task), "Name"),
-                                                  g_variant_builder_end (directories), g_variant_builder_end (sources)), error);
+  if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
+    {
+      g_variant_builder_add (directories, "s", cluster_lookup_text (*data, "directory"));
+      g_variant_builder_add (sources, "{ss}", cluster_lookup_text (*data, "directory"),
+                             backup_task_format (task, "%s%s", self->root, cluster_lookup_text (*data, "path")));
+    }
+  return backup_bus_change (
+    task, volume, "SetPrivateProperties",
+    g_variant_new_parsed (
+      "{'VolumeName': <%s>, 'Size': <%s>, 'Port': <@u 0>, 'Source': <%s>, 'Directories': %v, 'ImportFrom': %v}",
+      get_volume_name (self), get_size (self), cluster_lookup_text (backup_bus_get_local_node (task), "Name"),
+      g_variant_builder_end (directories), g_variant_builder_end (sources)),
+    error);
 }
 
 static gboolean
@@ -277,14 +310,16 @@ retreat (BackupRestore *self, GVariant *before, GError **error)
       || !backup_install_revert_data (task, self->manifest, self->root, get_suffix (self), &cause))
     g_prefix_error (error, "%s", _ ("The restore failed, and the group may be offline. "));
   else if (before == NULL && (group = backup_bus_get_group (task, FALSE, NULL)) != NULL)
-    backup_bus_call (task, backup_bus_get_path (group, "path"), "Group", "Delete", g_variant_new_parsed ("({'destroy': <true>},)"), NULL);
+    backup_bus_call (task, backup_bus_get_path (group, "path"), "Group", "Delete",
+                     g_variant_new_parsed ("({'destroy': <true>},)"), NULL);
   /* An unfinished volume would import the node's own, empty directories. */
   else if (before == NULL || !is_ready (task, cluster_lookup_text (before, "VolumeName"), FALSE))
     g_prefix_error (error, "%s", _ ("The restore failed, and the group may be offline. "));
   else if (set_volume (task, before, &cause) && bring (task, "online", &cause))
     g_prefix_error (error, "%s", _ ("The restore failed, and the group runs on its earlier volume again. "));
   else
-    g_prefix_error (error, _ ("The restore failed, and the group has not returned to its volume “%s” (%s). "), cluster_lookup_text (before, "VolumeName"), cause->message);
+    g_prefix_error (error, _ ("The restore failed, and the group has not returned to its volume “%s” (%s). "),
+                    cluster_lookup_text (before, "VolumeName"), cause->message);
 }
 
 /* The group's first start must be on this node, which has the files. */
@@ -298,7 +333,8 @@ start (BackupRestore *self, GError **error)
   if (group == NULL || !backup_install_data (task, self->manifest, self->root, get_suffix (self), error))
     return FALSE;
   if (has_volume (self) ? !switch_volume (self, error)
-                        : !g_str_equal (backup_bus_get_path (group, "OwnerNode"), here) && !backup_bus_change (task, group, "Move", g_variant_new_object_path (here), error))
+                        : !g_str_equal (backup_bus_get_path (group, "OwnerNode"), here)
+                            && !backup_bus_change (task, group, "Move", g_variant_new_object_path (here), error))
     return FALSE;
   return bring (task, "online", error);
 }
@@ -310,10 +346,13 @@ carry_out (BackupRestore *self, GVariant *group, const char *definition, GError 
   GVariant *present = group != NULL ? backup_bus_find_volume (task, group) : NULL;
   GVariant *before = present != NULL ? backup_task_get_map (task, present, "PrivateProperties", "a{sv}") : NULL;
   /* A restore on a new cluster that was killed has left its group without a backup resource. */
-  gboolean is_new = definition != NULL || (*task->resource == '\0' && before != NULL && g_variant_n_children (backup_task_get_map (task, before, "ImportFrom", "a{ss}")) > 0);
+  gboolean is_new = definition != NULL
+                    || (*task->resource == '\0' && before != NULL
+                        && g_variant_n_children (backup_task_get_map (task, before, "ImportFrom", "a{ss}")) > 0);
   gboolean is_online;
 
-  if (!backup_make_directory (self->root, error) || !backup_restic_restore (task, self->backup, CLUSTER_ARGV (NULL), self->root, self->bytes, FALSE, error)
+  if (!backup_make_directory (self->root, error)
+      || !backup_restic_restore (task, self->backup, CLUSTER_ARGV (NULL), self->root, self->bytes, FALSE, error)
       || !backup_install_map_owners (self->root, backup_task_get_map (task, self->manifest, "accounts", "a{su}"),
                                      backup_task_hold (task, backup_machine_list_accounts ()), error)
       || (definition != NULL && !backup_rebuild_create (self, definition, error)))
@@ -335,12 +374,14 @@ carry_out (BackupRestore *self, GVariant *group, const char *definition, GError 
 gboolean
 backup_restore_group (BackupTask *task, GError **error)
 {
-  BackupRestore self = { task, backup_restic_choose (task, error), .stamp = backup_task_format_time (task, time (NULL), "%y%m%d-%H%M%S"), .root = task->scratch };
+  BackupRestore self = { task, backup_restic_choose (task, error),
+                         .stamp = backup_task_format_time (task, time (NULL), "%y%m%d-%H%M%S"), .root = task->scratch };
   const char *definition = NULL, *when;
   GVariant *group;
   gint64 saved_at = 0;
 
-  if (self.backup == NULL || (self.manifest = backup_restic_read_manifest (task, self.backup, error)) == NULL || !backup_bus_load (task, error))
+  if (self.backup == NULL || (self.manifest = backup_restic_read_manifest (task, self.backup, error)) == NULL
+      || !backup_bus_load (task, error))
     return FALSE;
   self.volume = backup_task_get_map (task, self.manifest, "volume", "a{sv}");
   task->group = *task->resource != '\0' ? task->group : cluster_lookup_text (self.manifest, "group");
@@ -350,13 +391,19 @@ backup_restore_group (BackupTask *task, GError **error)
   g_variant_dict_insert (task->status, "group", "s", task->group);
   if (!backup_restic_check_room (task, self.backup, BACKUP_SCRATCH, &self.bytes, error))
     return FALSE;
-  backup_task_add (task, "notes", _ ("Restore %s from the backup %.8s of %s"), backup_task_format_size (task, self.bytes), cluster_lookup_text (self.backup, "id"), when);
+  backup_task_add (task, "notes", _ ("Restore %s from the backup %.8s of %s"),
+                   backup_task_format_size (task, self.bytes), cluster_lookup_text (self.backup, "id"), when);
   if (group != NULL)
-    backup_task_add (task, "notes", _ ("Stop “%s”, and start it on the restored data. Its configuration stays as it is"), task->group);
-  if (group != NULL && !has_volume (&self) && !g_str_equal (backup_bus_get_path (group, "OwnerNode"), backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode")))
-    return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("Group “%s” is on another node. Name that with --node"), task->group);
+    backup_task_add (task, "notes",
+                     _ ("Stop “%s”, and start it on the restored data. Its configuration stays as it is"), task->group);
+  if (group != NULL && !has_volume (&self)
+      && !g_str_equal (backup_bus_get_path (group, "OwnerNode"),
+                       backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode")))
+    return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("Group “%s” is on another node. Name that with --node"),
+                        task->group);
   if (!plan_data (&self, group, error) || (group == NULL && (definition = backup_rebuild_plan (&self, error)) == NULL))
     return FALSE;
   return task->is_plan
-         || (carry_out (&self, group, definition, error) && backup_task_succeed (task, _ ("Group “%s” is online with the data of %s."), task->group, when));
+         || (carry_out (&self, group, definition, error)
+             && backup_task_succeed (task, _ ("Group “%s” is online with the data of %s."), task->group, when));
 }

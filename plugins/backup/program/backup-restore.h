@@ -9,8 +9,8 @@ typedef struct
   BackupTask *task;
   GVariant *backup;
   GVariant *manifest;
-  GVariant *volume; /* of the manifest; empty if it has none */
-  GVariant *second; /* (nullable): the node for the second copy of the volume */
+  GVariant *volume;  /* of the manifest; empty if it has none */
+  GVariant *second;  /* (nullable): the node for the second copy of the volume */
   const char *stamp; /* for the names of what is kept */
   const char *root;  /* of the restored files */
   guint64 bytes;

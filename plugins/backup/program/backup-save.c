@@ -41,20 +41,22 @@ prepare (BackupTask *task, GVariant **manifest, GError **error)
       || (*manifest = backup_contents_survey (task, group, error)) == NULL)
     return NULL;
   BACKUP_EACH_ENTRY (dump, task, *manifest, "dumps")
-    {
-      guint version = 0;
+  {
+    guint version = 0;
 
-      g_variant_lookup (*dump, "version", "u", &version);
-      backup_task_show (task, _ ("Dumping the database"), -1);
-      if (!backup_task_call (task,
-                             CLUSTER_ARGV (BACKUP_DATABASE_PROGRAM, "dump", backup_task_format (task, "%u", version),
-                                           cluster_lookup_text (*dump, "instance"),
-                                           backup_task_format (task, "%s/%s", task->scratch, cluster_lookup_text (*dump, "file"))),
-                             error))
-        return NULL;
-    }
+    g_variant_lookup (*dump, "version", "u", &version);
+    backup_task_show (task, _ ("Dumping the database"), -1);
+    if (!backup_task_call (
+          task,
+          CLUSTER_ARGV (BACKUP_DATABASE_PROGRAM, "dump", backup_task_format (task, "%u", version),
+                        cluster_lookup_text (*dump, "instance"),
+                        backup_task_format (task, "%s/%s", task->scratch, cluster_lookup_text (*dump, "file"))),
+          error))
+      return NULL;
+  }
   if (!backup_write_dictionary (backup_task_format (task, "%s/manifest", task->scratch), *manifest, error)
-      || !g_file_set_contents (backup_task_format (task, "%s/group.conf", task->scratch), cluster_lookup_text (*manifest, "definition"), -1, error))
+      || !g_file_set_contents (backup_task_format (task, "%s/group.conf", task->scratch),
+                               cluster_lookup_text (*manifest, "definition"), -1, error))
     return NULL;
   return backup_view_enter (task, *manifest, error);
 }
@@ -83,19 +85,24 @@ run_command (BackupTask *task, const char *const *argv, GError **error)
     return FALSE;
   g_ptr_array_add (paths, (char *) BACKUP_CONTENTS);
   g_ptr_array_add (paths, NULL);
-  environment = g_environ_setenv (environment, "CLUSTER_BACKUP_PATHS", backup_task_keep (task, g_strjoinv ("\n", (char **) paths->pdata)), TRUE);
+  environment = g_environ_setenv (environment, "CLUSTER_BACKUP_PATHS",
+                                  backup_task_keep (task, g_strjoinv ("\n", (char **) paths->pdata)), TRUE);
   environment = g_environ_setenv (environment, "CLUSTER_GROUP", task->group, TRUE);
   environment = g_environ_setenv (environment, "HOME", "/root", TRUE);
   BACKUP_EACH_TEXT (entry, task, task->settings, "Environment")
-    if (strchr (*entry, '=') != NULL)
-      environment = g_environ_setenv (environment, backup_task_keep (task, g_strndup (*entry, strcspn (*entry, "="))), strchr (*entry, '=') + 1, TRUE);
+  if (strchr (*entry, '=') != NULL)
+    environment = g_environ_setenv (environment, backup_task_keep (task, g_strndup (*entry, strcspn (*entry, "="))),
+                                    strchr (*entry, '=') + 1, TRUE);
   backup_task_show (task, _ ("Running the command"), -1);
-  backup_task_run (task, &(ClusterRun){ .argv = argv, .environment = (const char *const *) environment, .output = CLUSTER_RUN_OUTPUT_TAIL },
-                   &result, &cause);
+  backup_task_run (
+    task,
+    &(ClusterRun){ .argv = argv, .environment = (const char *const *) environment, .output = CLUSTER_RUN_OUTPUT_TAIL },
+    &result, &cause);
   if (result.has_started)
     {
       g_variant_dict_insert (task->status, "output", "s", result.output);
-      g_variant_dict_insert (task->status, "errors", "s", backup_task_format (task, "%s", cause == NULL ? result.errors : ""));
+      g_variant_dict_insert (task->status, "errors", "s",
+                             backup_task_format (task, "%s", cause == NULL ? result.errors : ""));
     }
   return judge (task, manifest, view, cause, error);
 }
@@ -104,8 +111,8 @@ static gboolean
 is_every_node_up (BackupTask *task)
 {
   BACKUP_EACH_ENTRY (node, task, task->objects, "Node")
-    if (g_str_equal (cluster_lookup_text (*node, "State"), "unclean"))
-      return FALSE;
+  if (g_str_equal (cluster_lookup_text (*node, "State"), "unclean"))
+    return FALSE;
   return TRUE;
 }
 
@@ -117,7 +124,8 @@ forget (BackupTask *task, GVariant *backups, const char *const *arguments, GErro
     {
       GVariant *backup = backup_task_hold (task, g_variant_get_child_value (backups, i));
       const char *ids[] = { cluster_lookup_text (backup, "id"), cluster_lookup_text (backup, "marker") };
-      gboolean is_own = g_str_equal (cluster_lookup_text (backup, "series"), cluster_lookup_text (task->settings, "Series"));
+      gboolean is_own =
+        g_str_equal (cluster_lookup_text (backup, "series"), cluster_lookup_text (task->settings, "Series"));
 
       for (guint j = 0; j < G_N_ELEMENTS (ids) && is_own && *ids[1] != '\0'; j++)
         if (backup_restic_run (task, CLUSTER_ARGV ("forget", "--quiet", ids[j]), error) == NULL)
@@ -133,8 +141,13 @@ mark_incomplete (BackupTask *task, const char *id)
   gboolean was_interrupted = task->is_interrupted, is_marked;
 
   task->is_interrupted = FALSE;
-  is_marked = backup_restic_run (task, CLUSTER_ARGV ("backup", "--quiet", "--host", cluster_lookup_text (task->settings, "Series"), "--tag",
-                                                     backup_task_format (task, BACKUP_TAG_INCOMPLETE "%s", id), "/etc/hostname", "/etc/machine-id"), NULL) != NULL;
+  is_marked =
+    backup_restic_run (task,
+                       CLUSTER_ARGV ("backup", "--quiet", "--host", cluster_lookup_text (task->settings, "Series"),
+                                     "--tag", backup_task_format (task, BACKUP_TAG_INCOMPLETE "%s", id),
+                                     "/etc/hostname", "/etc/machine-id"),
+                       NULL)
+    != NULL;
   task->is_interrupted |= was_interrupted;
   return is_marked;
 }
@@ -162,12 +175,15 @@ prune (BackupTask *task, GVariant *backups)
   /* Only a stale lock is removed. Another program's is no fault, and the next backup tries again. */
   backup_restic_run (task, CLUSTER_ARGV ("unlock"), NULL);
   locks = backup_restic_run (task, CLUSTER_ARGV ("list", "locks", "--no-lock", "--quiet"), NULL);
-  if ((locks != NULL && *locks != '\0') || forget (task, backups, (const char *const *) arguments, &error) || task->is_interrupted)
+  if ((locks != NULL && *locks != '\0') || forget (task, backups, (const char *const *) arguments, &error)
+      || task->is_interrupted)
     return;
   g_variant_dict_insert (
     task->status, "warning", "s",
-    backup_task_format (task, _ ("Old backups cannot be removed: %s. If the repository is append-only, run: cluster backup set %s --keep=all"),
-                        error->message, backup_task_quote (task, task->group)));
+    backup_task_format (
+      task,
+      _ ("Old backups cannot be removed: %s. If the repository is append-only, run: cluster backup set %s --keep=all"),
+      error->message, backup_task_quote (task, task->group)));
 }
 
 static gboolean
@@ -179,7 +195,8 @@ save (BackupTask *task, GVariant *backups, const char **id, GError **error)
   g_autoptr (GError) cause = NULL;
 
   if (backups != NULL && *series == '\0')
-    return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("The backups have no name yet. Run: cluster backup set %s"),
+    return backup_fail (error, CLUSTER_ERROR_INVALID_STATE,
+                        _ ("The backups have no name yet. Run: cluster backup set %s"),
                         backup_task_quote (task, task->group));
   if (backups == NULL || (view = prepare (task, &manifest, error)) == NULL)
     return FALSE;
@@ -199,7 +216,8 @@ backup_save_run (BackupTask *task, GError **error)
   const char *command = cluster_lookup_text (task->settings, "Command"), *id = NULL;
   gint64 start = g_get_monotonic_time ();
   GVariant *backups = *command == '\0' ? backup_restic_list (task, error) : NULL;
-  gboolean is_saved = *command != '\0' ? run_command (task, CLUSTER_ARGV ("sh", "-c", command), error) : save (task, backups, &id, error);
+  gboolean is_saved =
+    *command != '\0' ? run_command (task, CLUSTER_ARGV ("sh", "-c", command), error) : save (task, backups, &id, error);
 
   g_variant_dict_insert (task->status, "seconds", "x", (g_get_monotonic_time () - start) / G_USEC_PER_SEC);
   backup_view_leave (task);

@@ -49,8 +49,8 @@ list_standbys (BackupTask *task, GVariant *group)
   GPtrArray *nodes = g_ptr_array_new ();
 
   BACKUP_EACH_ENTRY (node, task, task->objects, "Node")
-    if (!g_variant_equal (*node, backup_bus_get_local_node (task)) && may_host (task, group, *node))
-      g_ptr_array_add (nodes, *node);
+  if (!g_variant_equal (*node, backup_bus_get_local_node (task)) && may_host (task, group, *node))
+    g_ptr_array_add (nodes, *node);
   g_ptr_array_add (nodes, NULL);
   return backup_task_keep (task, g_ptr_array_free (nodes, FALSE));
 }
@@ -58,7 +58,8 @@ list_standbys (BackupTask *task, GVariant *group)
 static gboolean
 check_directory (BackupTask *task, GVariant *group, GVariant *manifest, const char *repository, GError **error)
 {
-  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS), saved = backup_contents_list_paths (task, manifest);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS),
+                        saved = backup_contents_list_paths (task, manifest);
   const char *path = g_str_has_prefix (repository, "local:") ? repository + strlen ("local:") : repository, *type = "";
 
   if (path == repository && g_regex_match_simple ("^[a-z0-9]+:", repository, 0, 0))
@@ -68,16 +69,20 @@ check_directory (BackupTask *task, GVariant *group, GVariant *manifest, const ch
                         _ ("Name the repository as restic does, such as sftp:HOST:/PATH, or with an absolute path"));
   for (guint i = 0; i < saved->len; i++)
     if (mount_path_is_within (path, saved->pdata[i]))
-      return backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The repository cannot be in %s, which is saved"), (char *) saved->pdata[i]);
+      return backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The repository cannot be in %s, which is saved"),
+                          (char *) saved->pdata[i]);
   for (guint i = 0; i < table->len; i++)
     if (mount_path_is_within (path, ((MountEntry *) table->pdata[i])->target))
       type = ((MountEntry *) table->pdata[i])->type;
   if (g_regex_match_simple ("^(nfs|cifs|smb|ceph|fuse\\.|9p|virtiofs|autofs)", type, 0, 0))
     return TRUE;
-  backup_task_add (task, "warnings", "%s", _ ("The repository is on this node's own disk, so it is lost with the node"));
+  backup_task_add (task, "warnings", "%s",
+                   _ ("The repository is on this node's own disk, so it is lost with the node"));
   return *list_standbys (task, group) == NULL
-         || backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s",
-                         _ ("Only this node has that directory, and the group can move. Use a repository that all nodes reach, such as sftp:HOST:/PATH"));
+         || backup_fail (
+           error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s",
+           _ (
+             "Only this node has that directory, and the group can move. Use a repository that all nodes reach, such as sftp:HOST:/PATH"));
 }
 
 static gboolean
@@ -86,33 +91,39 @@ check_restic (BackupTask *task, GVariant *node, GError **error)
   GVariant *facts = backup_bus_control (task, BACKUP_TYPE, node, "examine", g_variant_new ("a{sv}", NULL), NULL);
 
   return facts == NULL || cluster_lookup_flag (facts, "has-restic")
-         || backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("Node “%s” lacks restic. Run there: apt install restic"), cluster_lookup_text (node, "Name"));
+         || backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("Node “%s” lacks restic. Run there: apt install restic"),
+                         cluster_lookup_text (node, "Name"));
 }
 
 static gboolean
 plan_backups (BackupTask *task, GVariant *group, GError **error)
 {
-  const char *repository = cluster_lookup_text (task->settings, "Repository"), *command = cluster_lookup_text (task->settings, "Command");
+  const char *repository = cluster_lookup_text (task->settings, "Repository"),
+             *command = cluster_lookup_text (task->settings, "Command");
   GVariant *manifest = backup_contents_survey (task, group, error);
 
   if (manifest == NULL)
     return FALSE;
-  backup_task_add (task, "notes", _ ("Make a backup of “%s” now, and then on the schedule “%s”"), task->group,
-                   cluster_lookup_text (task->settings, "Schedule"));
+  if (!g_str_equal (cluster_lookup_text (task->settings, "Schedule"), "never"))
+    backup_task_add (task, "notes", _ ("Make a backup of “%s” now, and then on the schedule “%s”"), task->group,
+                     cluster_lookup_text (task->settings, "Schedule"));
   backup_contents_describe (task, manifest);
   if (!backup_view_plan (task, manifest, error))
     return FALSE;
   if (*command != '\0')
     {
-      backup_task_add (task, "notes", "%s", _ ("Let your command store them. The cluster neither prunes nor rehearses those backups"));
+      backup_task_add (task, "notes", "%s",
+                       _ ("Let your command store them. The cluster neither prunes nor rehearses those backups"));
       return TRUE;
     }
   backup_task_add (task, "notes", _ ("Keep these backups: %s"), cluster_lookup_text (task->settings, "Keep"));
-  backup_task_add (task, "notes", _ ("Rehearse the restore on the schedule “%s”"), cluster_lookup_text (task->settings, "TestSchedule"));
+  backup_task_add (task, "notes", _ ("Rehearse the restore on the schedule “%s”"),
+                   cluster_lookup_text (task->settings, "TestSchedule"));
   for (GVariant **node = list_standbys (task, group); *node != NULL; node++)
     if (!check_restic (task, *node, error))
       return FALSE;
-  return check_restic (task, backup_bus_get_local_node (task), error) && check_directory (task, group, manifest, repository, error);
+  return check_restic (task, backup_bus_get_local_node (task), error)
+         && check_directory (task, group, manifest, repository, error);
 }
 
 /* It has about 120 bits, and is easy to copy to paper. */
@@ -161,7 +172,8 @@ open_repository (BackupTask *task, GVariant *before, GError **error)
   backup_task_show (task, _ ("Opening the repository"), -1);
   if (!is_generated && backup_restic_run (task, CLUSTER_ARGV ("cat", "config", "--no-lock"), &cause) != NULL)
     return TRUE;
-  if (!is_generated && g_str_equal (cluster_lookup_text (before, "Repository"), cluster_lookup_text (task->settings, "Repository"))
+  if (!is_generated
+      && g_str_equal (cluster_lookup_text (before, "Repository"), cluster_lookup_text (task->settings, "Repository"))
       && !g_str_equal (password, cluster_lookup_text (before, "Password")) && add_password (task, before, NULL))
     return TRUE;
   if (is_generated && (password = make_password (task, error)) == NULL)
@@ -169,8 +181,9 @@ open_repository (BackupTask *task, GVariant *before, GError **error)
   task->settings = backup_task_merge (task, task->settings, g_variant_new_parsed ("{'Password': <%s>}", password));
   if (backup_restic_run (task, CLUSTER_ARGV ("init"), &second) == NULL)
     return backup_fail (error, CLUSTER_ERROR_FAILED,
-                        is_generated ? _ ("The repository cannot be created: %s. If it exists, give its password with --password")
-                                     : _ ("The repository can be neither opened nor created: %s"),
+                        is_generated
+                          ? _ ("The repository cannot be created: %s. If it exists, give its password with --password")
+                          : _ ("The repository can be neither opened nor created: %s"),
                         (cause != NULL ? cause : second)->message);
   if (is_generated)
     g_variant_dict_insert (task->status, "password", "s", password);
@@ -182,14 +195,16 @@ static void
 try_from (BackupTask *task, GVariant *node)
 {
   g_autoptr (GError) error = NULL;
-  GVariant *job = backup_bus_control (task, BACKUP_TYPE, node, "list", g_variant_new_parsed ("{'settings': %v}", task->settings), &error);
+  GVariant *job = backup_bus_control (task, BACKUP_TYPE, node, "list",
+                                      g_variant_new_parsed ("{'settings': %v}", task->settings), &error);
   GVariant *status = job;
 
   while (status != NULL && !cluster_lookup_flag (status, "done") && !task->is_interrupted)
     status = backup_bus_control (task, BACKUP_TYPE, node, "follow", job, &error);
   if (status == NULL || *cluster_lookup_text (status, "error") != '\0')
-    backup_task_add (task, "warnings", _ ("Node “%s” cannot open the repository, so the backups will fail while it has the group: %s"),
-                     cluster_lookup_text (node, "Name"), status != NULL ? cluster_lookup_text (status, "error") : error->message);
+    backup_task_add (
+      task, "warnings", _ ("Node “%s” cannot open the repository, so the backups will fail while it has the group: %s"),
+      cluster_lookup_text (node, "Name"), status != NULL ? cluster_lookup_text (status, "error") : error->message);
 }
 
 static gboolean
@@ -224,7 +239,8 @@ check_level (BackupTask *task, GError **error)
 
   g_variant_lookup (backup_bus_get_cluster (task), "ProtocolLevel", "u", &level);
   return level >= LEVEL
-         || backup_fail (error, CLUSTER_ERROR_INCOMPATIBLE, "%s", _ ("Backups need release 0.6 on all nodes. Finish the upgrade first"));
+         || backup_fail (error, CLUSTER_ERROR_INCOMPATIBLE, "%s",
+                         _ ("Backups need release 0.6 on all nodes. Finish the upgrade first"));
 }
 
 gboolean
@@ -234,15 +250,20 @@ backup_setup_store (BackupTask *task, GVariant *group, GVariant *settings, GErro
   const char *name = backup_task_format (task, "%s-backup", task->group);
 
   if (resource != NULL)
-    return backup_bus_change (task, resource, "SetPrivateProperties", settings, error) && backup_bus_change (task, resource, "Online", NULL, error);
+    return backup_bus_change (task, resource, "SetPrivateProperties", settings, error)
+           && backup_bus_change (task, resource, "Online", NULL, error);
   for (guint i = 2; backup_bus_find (task, "Resource", "Name", name) != NULL; i++)
     name = backup_task_format (task, "%s-backup-%u", task->group, i);
-  result = backup_bus_call (task, backup_bus_get_path (group, "path"), "Group", "CreateResource",
-                            g_variant_new_parsed ("(%s, %s, {'PrimaryOnly': <%b>, 'RestartAction': <'restart'>, 'SafeWithoutFencing': <'auto'>}, %@a{sv}, @a{sv} {})",
-                                                  name, BACKUP_TYPE, cluster_lookup_flag (group, "Clone"), settings),
-                            error);
+  result = backup_bus_call (
+    task, backup_bus_get_path (group, "path"), "Group", "CreateResource",
+    g_variant_new_parsed (
+      "(%s, %s, {'PrimaryOnly': <%b>, 'RestartAction': <'restart'>, 'SafeWithoutFencing': <'auto'>}, %@a{sv}, @a{sv} {})",
+      name, BACKUP_TYPE, cluster_lookup_flag (group, "Clone"), settings),
+    error);
   return result != NULL
-         && backup_bus_call (task, backup_bus_get_path (result, "object"), "Resource", "Online", g_variant_new ("(a{sv})", NULL), error) != NULL;
+         && backup_bus_call (task, backup_bus_get_path (result, "object"), "Resource", "Online",
+                             g_variant_new ("(a{sv})", NULL), error)
+              != NULL;
 }
 
 gboolean
@@ -255,7 +276,8 @@ backup_setup_set (BackupTask *task, GError **error)
   is_external = cluster_lookup_flag (task->settings, "External");
   has_command = !is_external && *cluster_lookup_text (task->settings, "Command") != '\0';
   has_restic = !is_external && !has_command && *cluster_lookup_text (task->settings, "Repository") != '\0';
-  if (group == NULL || !check_level (task, error) || backup_bus_control (task, BACKUP_TYPE, NULL, "validate", task->settings, error) == NULL)
+  if (group == NULL || !check_level (task, error)
+      || backup_bus_control (task, BACKUP_TYPE, NULL, "validate", task->settings, error) == NULL)
     return FALSE;
   if (*task->resource == '\0' && find_resource (task, group) != NULL)
     return backup_fail (error, CLUSTER_ERROR_CONFLICT, _ ("Group “%s” has changed. Repeat the command"), task->group);
@@ -264,11 +286,14 @@ backup_setup_set (BackupTask *task, GError **error)
   else if (!plan_backups (task, group, error))
     return FALSE;
   if (*cluster_lookup_text (before, "Repository") != '\0' && differs (task, before, "Repository"))
-    backup_task_add (task, "warnings", "%s", _ ("The cluster forgets the password of the earlier repository. Its backups need your copy"));
+    backup_task_add (task, "warnings", "%s",
+                     _ ("The cluster forgets the password of the earlier repository. Its backups need your copy"));
   if (task->is_plan || (has_restic && !open_repository (task, before, error)))
     return task->is_plan;
   if (has_restic && *cluster_lookup_text (task->settings, "Series") == '\0')
-    task->settings = backup_task_merge (task, task->settings, g_variant_new_parsed ("{'Series': <%s>}", backup_task_keep (task, backup_series_new (task->group))));
+    task->settings = backup_task_merge (
+      task, task->settings,
+      g_variant_new_parsed ("{'Series': <%s>}", backup_task_keep (task, backup_series_new (task->group))));
   if (differs (task, before, "Repository") || differs (task, before, "Password"))
     task->settings = backup_task_merge (task, task->settings, g_variant_new_parsed ("{'PasswordIsKept': <false>}"));
   if (!backup_setup_store (task, group, list_changes (task, before), error))
@@ -276,8 +301,11 @@ backup_setup_set (BackupTask *task, GError **error)
   for (GVariant **node = list_standbys (task, group); has_restic && *node != NULL; node++)
     try_from (task, *node);
   if (has_restic && !cluster_lookup_flag (task->settings, "PasswordIsKept"))
-    return backup_task_succeed (task, _ ("The backups are set up. Keep the repository's address and password outside the cluster, and then run: cluster backup confirm %s"),
-                                backup_task_quote (task, task->group));
+    return backup_task_succeed (
+      task,
+      _ (
+        "The backups are set up. Keep the repository's address and password outside the cluster, and then run: cluster backup confirm %s"),
+      backup_task_quote (task, task->group));
   return backup_task_succeed (task, "%s", _ ("The backups are set up."));
 }
 
@@ -285,13 +313,16 @@ backup_setup_set (BackupTask *task, GError **error)
 gboolean
 backup_setup_confirm (BackupTask *task, GError **error)
 {
-  GVariant *changes = backup_task_get_map (task, task->input, "settings", "a{sv}"), *group = backup_bus_get_group (task, FALSE, error);
+  GVariant *changes = backup_task_get_map (task, task->input, "settings", "a{sv}"),
+           *group = backup_bus_get_group (task, FALSE, error);
   GVariant *resource = group != NULL ? find_resource (task, group) : NULL;
 
-  task->settings = backup_task_merge (task, task->settings, g_variant_new_parsed ("{'Password': <%s>}", cluster_lookup_text (changes, "Password")));
+  task->settings = backup_task_merge (
+    task, task->settings, g_variant_new_parsed ("{'Password': <%s>}", cluster_lookup_text (changes, "Password")));
   if (group != NULL && resource == NULL)
     return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("Group “%s” has no backups"), task->group);
   return resource != NULL && backup_restic_run (task, CLUSTER_ARGV ("cat", "config", "--no-lock"), error) != NULL
-         && backup_bus_change (task, resource, "SetPrivateProperties", g_variant_new_parsed ("{'PasswordIsKept': <true>}"), error)
+         && backup_bus_change (task, resource, "SetPrivateProperties",
+                               g_variant_new_parsed ("{'PasswordIsKept': <true>}"), error)
          && backup_task_succeed (task, "%s", _ ("That password opens the repository."));
 }

@@ -32,8 +32,9 @@ build_request (BackupTask *task, GVariant *manifest)
   if (g_variant_n_children (volume) == 0)
     return NULL;
   return backup_task_hold (
-    task, g_variant_new_parsed ("{'type': <%s>, 'VolumeName': <%s>, 'size': <%s>, 'unit': <%s>}", cluster_lookup_text (volume, "type"),
-                                cluster_lookup_text (volume, "name"), cluster_lookup_text (task->settings, "SnapshotSize"),
+    task, g_variant_new_parsed ("{'type': <%s>, 'VolumeName': <%s>, 'size': <%s>, 'unit': <%s>}",
+                                cluster_lookup_text (volume, "type"), cluster_lookup_text (volume, "name"),
+                                cluster_lookup_text (task->settings, "SnapshotSize"),
                                 (char *) backup_task_keep (task, backup_job_build_unit (task->id))));
 }
 
@@ -82,7 +83,9 @@ mount_snapshot (BackupTask *task, GVariant *request, GError **error)
   const char *place = get_mount_point (task);
   guint64 device = 0;
 
-  if (plan == NULL || !backup_task_call (task, CLUSTER_ARGV ("sync", "--file-system", cluster_lookup_text (plan, "mount-point")), error))
+  if (plan == NULL
+      || !backup_task_call (task, CLUSTER_ARGV ("sync", "--file-system", cluster_lookup_text (plan, "mount-point")),
+                            error))
     return FALSE;
   g_variant_lookup (plan, "mounted-device", "t", &device);
   mounts = detach_volume (table, device);
@@ -90,7 +93,9 @@ mount_snapshot (BackupTask *task, GVariant *request, GError **error)
     snapshot = ask_volume (task, request, "take-snapshot", error);
   if (snapshot == NULL)
     return FALSE;
-  if (mount (cluster_lookup_text (snapshot, "device"), place, "ext4", MS_RDONLY | MS_NOSUID | MS_NODEV, "errors=continue") != 0)
+  if (mount (cluster_lookup_text (snapshot, "device"), place, "ext4", MS_RDONLY | MS_NOSUID | MS_NODEV,
+             "errors=continue")
+      != 0)
     return backup_fail_on_path (error, cluster_lookup_text (snapshot, "device"));
   for (guint i = 0; i < mounts->len; i++)
     {
@@ -111,20 +116,21 @@ identify_data (BackupTask *task, GVariant *manifest, GError **error)
 
   stat (get_mount_point (task), &snapshot);
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    {
-      const char *path = cluster_lookup_text (*data, "path");
+  {
+    const char *path = cluster_lookup_text (*data, "path");
 
-      if (stat (path, &info) != 0)
-        backup_fail_on_path (error, path);
-      else if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume") && info.st_dev != snapshot.st_dev)
-        backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("%s is not on the volume. For the reason, run: cluster problems"), path);
-      else
-        {
-          g_variant_builder_add (devices, "t", (guint64) info.st_dev);
-          continue;
-        }
-      return NULL;
-    }
+    if (stat (path, &info) != 0)
+      backup_fail_on_path (error, path);
+    else if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume") && info.st_dev != snapshot.st_dev)
+      backup_fail (error, CLUSTER_ERROR_INVALID_STATE,
+                   _ ("%s is not on the volume. For the reason, run: cluster problems"), path);
+    else
+      {
+        g_variant_builder_add (devices, "t", (guint64) info.st_dev);
+        continue;
+      }
+    return NULL;
+  }
   return backup_task_hold (task, g_variant_builder_end (devices));
 }
 
@@ -152,8 +158,8 @@ backup_view_enter (BackupTask *task, GVariant *manifest, GError **error)
 
   if (request != NULL)
     backup_task_show (task, _ ("Taking a snapshot"), -1);
-  if (!backup_make_directory (BACKUP_CONTENTS, error) || !make_namespace (0, error) || !bind (task->scratch, BACKUP_CONTENTS, error)
-      || (request != NULL && !mount_snapshot (task, request, error)))
+  if (!backup_make_directory (BACKUP_CONTENTS, error) || !make_namespace (0, error)
+      || !bind (task->scratch, BACKUP_CONTENTS, error) || (request != NULL && !mount_snapshot (task, request, error)))
     return NULL;
   return identify_data (task, manifest, error);
 }
@@ -167,7 +173,8 @@ backup_view_check (BackupTask *task, GVariant *manifest, GVariant *view, GError 
     return FALSE;
   now = identify_data (task, manifest, error);
   return now != NULL
-         && (g_variant_equal (now, view) || backup_fail (error, CLUSTER_ERROR_FAILED, "%s", _ ("A disk was unmounted during the backup")));
+         && (g_variant_equal (now, view)
+             || backup_fail (error, CLUSTER_ERROR_FAILED, "%s", _ ("A disk was unmounted during the backup")));
 }
 
 void
@@ -204,10 +211,10 @@ backup_view_isolate (BackupTask *task, GVariant *manifest, const char *root, GEr
     if (mount ("scratch", emptied[i], "tmpfs", 0, "mode=1777") != 0)
       return backup_fail_on_path (error, emptied[i]);
   BACKUP_EACH_TEXT (path, task, manifest, "configuration")
-    if (g_file_test (*path, G_FILE_TEST_IS_DIR) && !g_file_test (*path, G_FILE_TEST_IS_SYMLINK))
-      g_ptr_array_add (paths, (char *) *path);
+  if (g_file_test (*path, G_FILE_TEST_IS_DIR) && !g_file_test (*path, G_FILE_TEST_IS_SYMLINK))
+    g_ptr_array_add (paths, (char *) *path);
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-    g_ptr_array_add (paths, (char *) cluster_lookup_text (*data, "path"));
+  g_ptr_array_add (paths, (char *) cluster_lookup_text (*data, "path"));
   for (guint i = 0; i < paths->len; i++)
     {
       const char *path = paths->pdata[i];

@@ -3,7 +3,8 @@
 
 #include "backup-task.h"
 
-/* What a backup reads. This process gets a mount namespace in which a snapshot replaces the volume, at the same paths. */
+/* What a backup reads. This process gets a mount namespace in which a snapshot replaces the volume, at the same paths.
+ */
 
 /* Adds the size of the snapshot to the task's notes. It fails if the pool has no room for one. */
 gboolean backup_view_plan (BackupTask *task, GVariant *manifest, GError **error);

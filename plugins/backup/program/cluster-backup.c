@@ -19,7 +19,8 @@ restore (BackupTask *task, GError **error)
   if (*cluster_lookup_text (task->input, "to") != '\0')
     return backup_files_restore (task, error);
   if (*backup_task_list_texts (task, task->input, "paths") != NULL)
-    return backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s", _ ("Name the directory for these files with --to"));
+    return backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s",
+                        _ ("Name the directory for these files with --to"));
   return backup_restore_group (task, error);
 }
 
@@ -38,9 +39,9 @@ work (BackupTask *task, GError **error)
     gboolean (*run) (BackupTask *task, GError **error);
     gboolean reads_any_repository;
   } verbs[] = {
-    { "set", backup_setup_set },     { "confirm", backup_setup_confirm },
-    { "run", backup_save_run },      { "exec", backup_save_exec },
-    { "test", backup_rehearsal_run }, { "list", backup_files_list_backups, TRUE },
+    { "set", backup_setup_set },          { "confirm", backup_setup_confirm },
+    { "run", backup_save_run },           { "exec", backup_save_exec },
+    { "test", backup_rehearsal_run },     { "list", backup_files_list_backups, TRUE },
     { "files", backup_files_list, TRUE }, { "restore", restore, TRUE },
   };
 
@@ -67,8 +68,10 @@ remove_scratch (BackupTask *task)
       const char *path = backup_task_format (task, BACKUP_SCRATCH "/%s", name);
 
       if (g_str_equal (path, task->scratch)
-          || (g_str_has_prefix (name, "job-") && backup_task_hold (task, backup_job_read_status (name + strlen ("job-"), NULL)) == NULL))
-        cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", path) }, G_MAXINT, NULL, NULL);
+          || (g_str_has_prefix (name, "job-")
+              && backup_task_hold (task, backup_job_read_status (name + strlen ("job-"), NULL)) == NULL))
+        cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", path) }, G_MAXINT, NULL,
+                     NULL);
     }
 }
 

@@ -157,7 +157,8 @@ volume_directories_redirect (GPtrArray *directories, GVariant *sources, GError *
       /* The import would take a missing directory for an empty one. */
       source = g_hash_table_lookup (by_key, directory->key);
       if (source == NULL || !g_file_test (source, G_FILE_TEST_IS_DIR))
-        return volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("the restored files of '%s' are missing; repeat the restore"), directory->path);
+        return volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
+                            _ ("the restored files of '%s' are missing; repeat the restore"), directory->path);
       g_free (directory->path);
       directory->path = g_strdup (source);
     }

@@ -263,7 +263,8 @@ volume_import_run (const VolumeSite *site, gboolean is_last, VolumeProgressFunc 
   Pass pass = { .site = site, .directories = directories, .is_last = is_last, .progress = progress, .data = data };
   gboolean is_done;
 
-  if (directories == NULL || !volume_directories_redirect (directories, sources, error) || !volume_root_unmount (site, TRUE, error) || !volume_root_format (site, is_last, error)
+  if (directories == NULL || !volume_directories_redirect (directories, sources, error)
+      || !volume_root_unmount (site, TRUE, error) || !volume_root_format (site, is_last, error)
       || !volume_root_mount (site, error))
     return FALSE;
   /* A volume that has been in use is newer than the originals, even if the cluster's database was restored. */

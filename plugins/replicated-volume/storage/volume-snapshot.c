@@ -29,11 +29,13 @@ find_current_root (const char *id, GError **error)
       return NULL;
     }
   number = g_strdup_printf ("%u", minor (root->device));
-  state = cluster_run_for_output (&(ClusterRun){ .argv = CLUSTER_ARGV ("drbdsetup", "dstate", number) }, TIMEOUT_MS, error);
+  state =
+    cluster_run_for_output (&(ClusterRun){ .argv = CLUSTER_ARGV ("drbdsetup", "dstate", number) }, TIMEOUT_MS, error);
   if (state != NULL && g_str_has_prefix (state, "UpToDate"))
     return g_steal_pointer (&root);
   if (state != NULL)
-    volume_fail (error, CLUSTER_ERROR_INVALID_STATE, "%s", _ ("This node's copy of the volume may lack the latest writes"));
+    volume_fail (error, CLUSTER_ERROR_INVALID_STATE, "%s",
+                 _ ("This node's copy of the volume may lack the latest writes"));
   return NULL;
 }
 
@@ -71,7 +73,8 @@ static gboolean
 take (const VolumeStored *stored, GVariant *input, GVariantDict *reply, GError **error)
 {
   g_autofree char *path = g_strconcat (stored->path, VOLUME_SNAPSHOT_SUFFIX, NULL), *name = g_path_get_basename (path);
-  g_autofree char *tag = g_strconcat (VOLUME_TAG_SNAPSHOT, cluster_lookup_text (input, "unit"), NULL), *bytes = NULL, *group = NULL;
+  g_autofree char *tag = g_strconcat (VOLUME_TAG_SNAPSHOT, cluster_lookup_text (input, "unit"), NULL), *bytes = NULL,
+                  *group = NULL;
   g_autoptr (MountEntry) root = NULL;
   guint64 size;
 
@@ -79,7 +82,9 @@ take (const VolumeStored *stored, GVariant *input, GVariantDict *reply, GError *
       || (group = volume_space_reserve (stored->group, size, error)) == NULL)
     return FALSE;
   bytes = g_strdup_printf ("--size=%" G_GUINT64_FORMAT "b", size);
-  if (!volume_lvm_run (CLUSTER_ARGV ("lvcreate", "--yes", "--snapshot", "--monitor=n", "--chunksize=64k", bytes, "--name", name, "--addtag", tag, stored->path), error))
+  if (!volume_lvm_run (CLUSTER_ARGV ("lvcreate", "--yes", "--snapshot", "--monitor=n", "--chunksize=64k", bytes,
+                                     "--name", name, "--addtag", tag, stored->path),
+                       error))
     return FALSE;
   g_variant_dict_insert (reply, "device", "s", path);
   root = find_current_root (stored->id, error);
@@ -92,10 +97,11 @@ check (const VolumeStored *stored, GVariant *input, GError **error)
   if (g_strcmp0 (stored->snapshot_unit, cluster_lookup_text (input, "unit")) != 0)
     return volume_fail (error, CLUSTER_ERROR_FAILED, "%s", _ ("The snapshot was removed during the backup"));
   return stored->is_snapshot_valid
-         || volume_fail (error, CLUSTER_ERROR_STORAGE_FULL,
-                         _ ("The snapshot became invalid, because its disk failed or more than %uM changed during the backup. "
-                            "For more room, run: cluster backup set GROUP --size=SIZE"),
-                         (guint) (stored->snapshot_size / MIB));
+         || volume_fail (
+           error, CLUSTER_ERROR_STORAGE_FULL,
+           _ ("The snapshot became invalid, because its disk failed or more than %uM changed during the backup. "
+              "For more room, run: cluster backup set GROUP --size=SIZE"),
+           (guint) (stored->snapshot_size / MIB));
 }
 
 static gboolean
@@ -119,7 +125,8 @@ volume_snapshot_control (const char *verb, GVariant *input, GVariant **output, G
   if (list == NULL)
     return CLUSTER_RESOURCE_FAILED;
   if (stored == NULL)
-    is_done = volume_fail (error, CLUSTER_ERROR_NOT_FOUND, "%s", _ ("this node has no copy of the volume; check the disks or the file of its pool"));
+    is_done = volume_fail (error, CLUSTER_ERROR_NOT_FOUND, "%s",
+                           _ ("this node has no copy of the volume; check the disks or the file of its pool"));
   else if (g_str_equal (verb, "plan-snapshot"))
     is_done = plan (stored, input, &size, &reply, error);
   else if (g_str_equal (verb, "take-snapshot"))
@@ -127,7 +134,8 @@ volume_snapshot_control (const char *verb, GVariant *input, GVariant **output, G
   else if (g_str_equal (verb, "check-snapshot"))
     is_done = check (stored, input, error);
   else if (g_str_equal (verb, "drop-snapshot"))
-    is_done = g_strcmp0 (stored->snapshot_unit, cluster_lookup_text (input, "unit")) != 0 || remove_volume (stored, error);
+    is_done =
+      g_strcmp0 (stored->snapshot_unit, cluster_lookup_text (input, "unit")) != 0 || remove_volume (stored, error);
   else
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   if (is_done)
@@ -141,7 +149,9 @@ volume_snapshot_drop (const VolumeStored *stored, GError **error)
 {
   if (stored->snapshot_unit == NULL)
     return TRUE;
-  cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("systemctl", "kill", "--signal=KILL", "--", stored->snapshot_unit) }, TIMEOUT_MS, NULL, NULL);
+  cluster_run (
+    &(ClusterRun){ .argv = CLUSTER_ARGV ("systemctl", "kill", "--signal=KILL", "--", stored->snapshot_unit) },
+    TIMEOUT_MS, NULL, NULL);
   return remove_volume (stored, error);
 }
 

@@ -51,7 +51,11 @@ get_object (const CsRequest *request)
 }
 
 static void
-add_items (GVariantBuilder *findings, CsResource *resource, CsNode *node, const CsReviewAnswer *answer, ClusterReviewKind kind)
+add_items (GVariantBuilder *findings,
+           CsResource *resource,
+           CsNode *node,
+           const CsReviewAnswer *answer,
+           ClusterReviewKind kind)
 {
   CsReviewItem item;
 

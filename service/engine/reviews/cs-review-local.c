@@ -283,7 +283,11 @@ is_repetition (GVariant *before, GVariant *after)
 
 /* A file, a package or a user has changed if the facts differ between two reviews as a standby. */
 static void
-follow_facts (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReviewAnswer *before, const CsReviewAnswer *after)
+follow_facts (CsEngine *self,
+              CsReviewRun *review,
+              CsResource *part,
+              const CsReviewAnswer *before,
+              const CsReviewAnswer *after)
 {
   g_autoptr (GVariant) old_facts = cs_review_dup_facts (before), facts = cs_review_dup_facts (after);
 

@@ -56,7 +56,11 @@ get_stored (CsEngine *self, CsResource *resource)
 
 /* Adds the directories in @findings (nullable) that @target lacks. The strings belong to @findings. */
 static void
-add_lacking (CsEngine *self, CsResource *resource, const CsReviewAnswer *findings, const CsNode *target, GPtrArray *directories)
+add_lacking (CsEngine *self,
+             CsResource *resource,
+             const CsReviewAnswer *findings,
+             const CsNode *target,
+             GPtrArray *directories)
 {
   CsReviewItem item;
 

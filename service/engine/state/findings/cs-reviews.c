@@ -45,7 +45,8 @@ cs_reviews_get_reviewer (CsEngine *self, const char *node)
   if (reviewer == NULL)
     {
       reviewer = g_new0 (CsReviewer, 1);
-      reviewer->answers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) cs_review_answer_free);
+      reviewer->answers =
+        g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) cs_review_answer_free);
       g_hash_table_insert (self->reviews->nodes, g_strdup (node), reviewer);
     }
   return reviewer;
@@ -57,7 +58,8 @@ copy_answer (GVariant *answer)
 {
   g_autoptr (GVariant) normal = g_variant_get_normal_form (answer);
   g_autoptr (GBytes) bytes = g_bytes_new (g_variant_get_data (normal), g_variant_get_size (normal));
-  g_autoptr (GVariant) copy = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE), bytes, TRUE));
+  g_autoptr (GVariant) copy =
+    g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE), bytes, TRUE));
 
   return cs_review_answer_new (copy);
 }
