@@ -25,7 +25,8 @@ lacks_snapshot () { ! has_snapshot "$1"; }
 set_up ()
 {
   mkdir -p "$shared/bin"
-  printf '%s\n' '#!/bin/sh' 'touch /shared/held; while [ -e /shared/hold ]; do sleep 2; done; exec /usr/bin/restic "$@"' \
+  printf '%s\n' '#!/bin/sh' '[ "$1" != backup ] || { touch /shared/held; while [ -e /shared/hold ]; do sleep 2; done; }' \
+    'exec /usr/bin/restic "$@"' \
     | install /dev/stdin "$shared/bin/restic"
   echo secret >"$shared/password"
   on n1 cluster backup set wiki --repository=/shared/vault --password=@/shared/password --size=32M --schedule=never \
