@@ -66,14 +66,23 @@ dup_setting (AdminBackupWindow *self, const char *name)
   return find_resource (self) != NULL ? admin_volume_change_dup_setting (find_resource (self), name) : g_strdup ("");
 }
 
+static gboolean
+has_flag (AdminBackupWindow *self, const char *name)
+{
+  ClusterObject *resource = find_resource (self);
+  g_autoptr (GVariant) settings = resource != NULL ? cluster_object_get_value (resource, "PrivateProperties") : NULL;
+
+  return settings != NULL && cluster_lookup_flag (settings, name);
+}
+
 static void
 update (AdminBackupWindow *self)
 {
   ClusterObject *group = find_group (self), *resource = find_resource (self);
   g_autoptr (AdminRemark) remark = group != NULL ? admin_backup_describe (group) : NULL;
-  g_autoptr (GVariant) settings = resource != NULL ? cluster_object_get_value (resource, "PrivateProperties") : NULL;
   g_autofree char *repository = dup_setting (self, "Repository"), *command = dup_setting (self, "Command");
-  gboolean has_restic = *repository != '\0' && *command == '\0', is_external;
+  gboolean saves = !has_flag (self, "External") && (*repository != '\0' || *command != '\0');
+  gboolean has_restic = saves && *command == '\0', is_external;
 
   if (self->connection == NULL)
     return;
@@ -84,10 +93,10 @@ update (AdminBackupWindow *self)
   gtk_widget_set_visible (self->work, self->job != NULL);
   gtk_widget_set_visible (self->footer, self->job != NULL || gtk_widget_get_visible (self->outcome)
                                           || gtk_widget_get_visible (self->secret));
-  gtk_widget_set_visible (self->run, has_restic || *command != '\0');
+  gtk_widget_set_visible (self->run, saves);
   gtk_widget_set_visible (self->test, has_restic);
-  gtk_widget_set_visible (self->restoring, has_restic);
-  gtk_widget_set_visible (self->confirmation, has_restic && !cluster_lookup_flag (settings, "PasswordIsKept"));
+  gtk_widget_set_visible (self->restoring, *repository != '\0');
+  gtk_widget_set_visible (self->confirmation, has_restic && !has_flag (self, "PasswordIsKept"));
   gtk_widget_set_sensitive (self->confirm, *get_text (self->copy) != '\0');
   gtk_widget_set_sensitive (self->repository, !is_external);
   gtk_widget_set_sensitive (self->password, !is_external);
@@ -294,9 +303,10 @@ set_cb (AdminBackupWindow *self)
   g_autofree char *before = dup_setting (self, "Repository");
   gboolean is_external = gtk_switch_get_active (self->external);
 
-  if (is_external || !g_str_equal (before, get_text (self->repository)))
+  g_variant_dict_insert (&settings, "External", "b", is_external);
+  if (!is_external && *get_text (self->repository) != '\0' && !g_str_equal (before, get_text (self->repository)))
     {
-      g_variant_dict_insert (&settings, "Repository", "s", is_external ? "" : get_text (self->repository));
+      g_variant_dict_insert (&settings, "Repository", "s", get_text (self->repository));
       g_variant_dict_insert (&settings, "Command", "s", "");
     }
   if (!is_external && *get_text (self->password) != '\0')
@@ -451,7 +461,9 @@ new_window (GtkWindow *parent, AdminConnection *connection, ClusterObject *group
   command = dup_setting (self, "Command");
   gtk_editable_set_text (GTK_EDITABLE (self->repository), repository);
   gtk_editable_set_text (GTK_EDITABLE (self->schedule), schedule);
-  gtk_switch_set_active (self->external, find_resource (self) != NULL && *repository == '\0' && *command == '\0');
+  gtk_switch_set_active (self->external,
+                         has_flag (self, "External")
+                           || (find_resource (self) != NULL && *repository == '\0' && *command == '\0'));
   g_signal_connect_object (connection, "notify::live-client", G_CALLBACK (client_changed_cb), self, G_CONNECT_SWAPPED);
   client_changed_cb (self);
   return self;

@@ -195,7 +195,7 @@ START_TEST (test_backups_are_set_up)
   respond ("agree", ADW_RESPONSE_SUGGESTED);
   gtk_window_close (GTK_WINDOW (window));
   ck_assert (gtk_label_get_selectable (find ("abcde-fghij", GTK_TYPE_LABEL)));
-  ASSERT_CALL (TYPE "('set'", "'plan'", "'Repository': <'sftp:v:/b'>");
+  ASSERT_CALL (TYPE "('set'", "'plan'", "'Repository': <'sftp:v:/b'>", "'External': <false>");
 
   add_resource ();
   see ("Copy of the Password");
@@ -211,7 +211,7 @@ START_TEST (test_backups_are_set_up)
   report (DONE "'notes': <['Record that']>");
   press ("Change…");
   see ("Record that");
-  ASSERT_CALL (BACKUP "('set'", "sftp", "'Repository': <''>", "'Command': <''>");
+  ASSERT_CALL (BACKUP "('set'", "Repository", "'External': <true>");
 }
 END_TEST
 
@@ -276,7 +276,7 @@ START_TEST (test_the_planned_backup_is_restored)
   gtk_editable_set_text (get ("path"), "/srv/a b");
   ck_assert (!gtk_widget_is_sensitive (get ("restore_files")));
   gtk_editable_set_text (get ("directory"), "/root/out");
-  gtk_widget_grab_focus (get ("restore_group"));
+  gtk_widget_grab_focus (find ("Restore Whole Group…", GTK_TYPE_BUTTON));
   take_picture (window, "backups-restore");
   report (DONE "'notes': <['Restore /srv/a b']>");
   press ("Restore Files…");
