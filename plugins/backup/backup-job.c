@@ -98,10 +98,11 @@ backup_job_start (const char *id, GVariant *order, GError **error)
                   *status_path = g_build_filename (directory, "status", NULL);
   g_autofree char *cleanup = g_strconcat ("--property=ExecStopPost=" BACKUP_PROGRAM " clean ", id, NULL);
   /* Unlike the idle classes, these weights cannot starve a job while its snapshot fills. */
-  const char *const *argv = CLUSTER_ARGV (
-    "systemd-run", "--quiet", "--collect", "--unit", unit, "--description=Cluster Server backup job",
-    "--property=CPUWeight=50", "--property=IOWeight=50", "--property=OOMScoreAdjust=500", "--property=KillSignal=INT",
-    "--property=TimeoutStopSec=60", "--property=SyslogIdentifier=cluster-backup", cleanup, BACKUP_PROGRAM, "work", id);
+  const char *const *argv =
+    CLUSTER_ARGV ("systemd-run", "--quiet", "--collect", "--unit", unit, "--description=Cluster Server backup job",
+                  "--property=CPUWeight=50", "--property=IOWeight=50", "--property=OOMScoreAdjust=500",
+                  "--property=KillSignal=INT", "--property=TimeoutStopSec=60",
+                  "--property=SyslogIdentifier=cluster-backup", cleanup, (BACKUP_PROGRAM), "work", id);
 
   remove_old_jobs ();
   if (g_mkdir_with_parents (directory, 0700) != 0)

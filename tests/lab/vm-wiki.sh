@@ -7,7 +7,7 @@ group=wiki
 file=/var/lib/cluster-pool/pool.img
 
 is_listed () { [[ $(on "${primary:-n3}" cluster problems | tr -s ' \n' ' ') =~ $1 ]]; }
-serves_page () { [ "$("$lab" client curl -fsS -m 20 http://$address/)" = "the wiki" ]; }
+serves_page () { [ "$("$lab" client curl -fsS -m 20 "http://$address/")" = "the wiki" ]; }
 has_no_file () { on "$1" test ! -e $file; }
 
 # check_file NODE...: it uses direct I/O, takes no discards, and has no holes.

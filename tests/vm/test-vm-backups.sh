@@ -47,7 +47,7 @@ hold_backup ()
 release_backup ()
 {
   rm "$shared/hold"
-  wait $backup || true
+  wait "$backup" || true
   tail -n 1 "$shared/said" | grep -E "$1" || wrong "the backup has said: $(<"$shared/said")"
 }
 

@@ -36,7 +36,7 @@ start_database (BackupTask *task, const char *kind, const char *path, GError **e
   const char *work = backup_task_format (task, "%s/work", task->scratch);
   g_autofree char *said = cluster_run_for_output (
     &(ClusterRun){
-      .argv = CLUSTER_ARGV (BACKUP_DATABASE_PROGRAM, kind, path, work), .name = kind, .starts_daemon = TRUE },
+      .argv = CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), kind, path, work), .name = kind, .starts_daemon = TRUE },
     G_MAXINT, error);
 
   if (said != NULL)
@@ -117,10 +117,10 @@ backup_rehearsal_run (BackupTask *task, GError **error)
   if (manifest == NULL || !check_complete (task, manifest, error))
     return FALSE;
   backup_task_show (task, _ ("Starting the databases"), -1);
-  if (!backup_task_run (
-        task,
-        &(ClusterRun){ .argv = CLUSTER_ARGV (BACKUP_PROGRAM, "start-databases", task->id), .accepts_any_status = TRUE },
-        &result, error))
+  if (!backup_task_run (task,
+                        &(ClusterRun){ .argv = CLUSTER_ARGV ((BACKUP_PROGRAM), "start-databases", task->id),
+                                       .accepts_any_status = TRUE },
+                        &result, error))
     return FALSE;
   if (result.exit_code != 0)
     return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("A database does not work after the restore: %s"),

@@ -221,7 +221,7 @@ GVariant *
 backup_restic_read_manifest (BackupTask *task, GVariant *backup, GError **error)
 {
   const char *text = backup_restic_run (
-    task, CLUSTER_ARGV ("dump", "--no-lock", "--quiet", cluster_lookup_text (backup, "id"), BACKUP_MANIFEST), error);
+    task, CLUSTER_ARGV ("dump", "--no-lock", "--quiet", cluster_lookup_text (backup, "id"), (BACKUP_MANIFEST)), error);
   GVariant *manifest =
     text != NULL ? backup_task_hold (task, g_variant_parse (G_VARIANT_TYPE_VARDICT, text, NULL, NULL, error)) : NULL;
   guint format = 0;

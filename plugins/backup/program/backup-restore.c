@@ -375,7 +375,9 @@ gboolean
 backup_restore_group (BackupTask *task, GError **error)
 {
   BackupRestore self = { task, backup_restic_choose (task, error),
-                         .stamp = backup_task_format_time (task, time (NULL), "%y%m%d-%H%M%S"), .root = task->scratch };
+                         .stamp =
+                           task->is_plan ? "DATE-TIME" : backup_task_format_time (task, time (NULL), "%y%m%d-%H%M%S"),
+                         .root = task->scratch };
   const char *definition = NULL, *when;
   GVariant *group;
   gint64 saved_at = 0;

@@ -48,7 +48,7 @@ prepare (BackupTask *task, GVariant **manifest, GError **error)
     backup_task_show (task, _ ("Dumping the database"), -1);
     if (!backup_task_call (
           task,
-          CLUSTER_ARGV (BACKUP_DATABASE_PROGRAM, "dump", backup_task_format (task, "%u", version),
+          CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "dump", backup_task_format (task, "%u", version),
                         cluster_lookup_text (*dump, "instance"),
                         backup_task_format (task, "%s/%s", task->scratch, cluster_lookup_text (*dump, "file"))),
           error))
