@@ -237,6 +237,10 @@ else
   pull_the_plug
 fi
 
+for verb in set confirm run test; do
+  skip "cluster backup $verb" "nginx has no data here; tests/backups runs these commands"
+done
+
 step "configure fencing"
 skip "apt install fence-agents" "the nodes cannot reach a mirror, and have the programs of this machine"
 first=$position
