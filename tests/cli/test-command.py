@@ -164,6 +164,8 @@ class Examples(ClusterCase):
         self.check_line(f"snapshot save {self.log.parent}/friday.cluster-snapshot")
         # Those that never end, and those that need another machine.
         skipped = {("", "watch"), ("database", "watch"), ("", "join"), ("setup", "join")}
+        # These need a repository and the resource type "backup", which this service lacks. tests/backups runs them.
+        skipped |= {("backup", verb["verb"]) for verb in document["items"] if verb["noun"] == "backup"}
         for verb in document["items"]:
             self.assertTrue(verb["examples"] and verb["help"], verb)
             for example in verb["examples"]:
