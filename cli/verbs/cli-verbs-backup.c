@@ -32,7 +32,7 @@ const CliVerb cli_verbs_backup[] = {
     READ | ASK | CLI_OPTION_BACKUP | CLI_OPTION_VOLUME | CLI_OPTION_RESTORE, NULL,
     N_("Restore files into the directory --to, or else the whole group, also on a new cluster."),
     "backup restore Files /srv/plan.odt --at=yesterday --to=/root/found\nbackup restore Files\n"
-    "backup restore --repository=sftp:vault:/backups/files --address=198.51.100.10" },
+    "backup restore --repository=sftp:vault:/backups/files --password=@/root/secret --address=198.51.100.10" },
   { NULL },
 };
 /* clang-format on */

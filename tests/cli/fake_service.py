@@ -141,6 +141,14 @@ class Service:
                  Type="replicated-volume", Group=path_of("group", f"{2:016x}"),
                  PrivateProperties={"VolumeName": variant("s", "Files"), "Size": variant("s", "20G")})
 
+    def make_backup(self):
+        self.add(path_of("resource_type", "backup"), "ResourceType", Name="backup")
+        for number in 1, 2:
+            group, path = path_of("group", f"{number:016x}"), path_of("resource", f"c{number:015x}")
+            self.add(path, "Resource", Id=path[-16:], Name=f"backup-{number}", State="online", Type="backup", Group=group)
+            resources = self.objects[group]["Group"].get("Resources", variant("ao", [])).unpack()
+            self.objects[group]["Group"]["Resources"] = variant("ao", [*resources, path])
+
     def make_rest(self, node):
         network, adapter = path_of("network", "1"), path_of("network_interface", "1")
         self.add(network, "Network", Id="1", Name="client", State="up", Address="10.1.0.0/16", Role="both", Interfaces=[adapter])
@@ -195,6 +203,8 @@ class Service:
         signature = "(" + "".join(one.signature for one in info.out_args) + ")"
         if name in ERRORS and interface == "Group":
             raise ValueError(ERRORS[name], f"“{name}” says {ERRORS[name]}; ask somebody")
+        if method == "Control" and name.startswith("backup"):
+            return variant(signature, ({"job": variant("s", "0" * 12), "done": variant("b", True)},))
         if method in SEQUENCES:
             return variant(CHANGE, ("/", {"sequence": variant("a{sv}", self.start_sequence(SEQUENCES[method], options))}))
         if method == "CancelSequence":
@@ -453,4 +463,5 @@ if __name__ == "__main__":
     service = Service(sys.argv[2], sys.argv[3])
     if "--volume" in sys.argv[4:]:
         service.make_volume()
+        service.make_backup()
     service.run(sys.argv[1])

@@ -164,8 +164,6 @@ class Examples(ClusterCase):
         self.check_line(f"snapshot save {self.log.parent}/friday.cluster-snapshot")
         # Those that never end, and those that need another machine.
         skipped = {("", "watch"), ("database", "watch"), ("", "join"), ("setup", "join")}
-        # These need a repository and the resource type "backup", which this service lacks. tests/backups runs them.
-        skipped |= {("backup", verb["verb"]) for verb in document["items"] if verb["noun"] == "backup"}
         for verb in document["items"]:
             self.assertTrue(verb["examples"] and verb["help"], verb)
             for example in verb["examples"]:
@@ -174,11 +172,12 @@ class Examples(ClusterCase):
                 line = example.split(" > ")[0].replace("cluster.conf", str(files)).replace("/root/secret", str(secret))
                 line = re.sub(r"(\w+\.cluster-snapshot)", rf"{self.log.parent}/\1", line)
                 line = line.replace("cib.xml", str(SOURCE / "tests/cli/cibs/database.xml"))
+                typed = {"given": "x\n"} if line.startswith("backup confirm") else {}
                 with self.subTest(line):
-                    code, output, talk = self.run_line(line + " --yes" if "delete" in line else line)
+                    code, output, talk = self.run_line(line + " --yes" if "delete" in line else line, **typed)
                     self.assertNotIn(code, (1, 3, 9) if "diff" not in line else (3, 9), f"{line}: {talk}")
                     self.assertFalse(code == 2 and line != "check", f"{line}: {talk}")
-                    code, output, talk = self.run_line(f"{line} --json=short")
+                    code, output, talk = self.run_line(re.sub(r"(?= -- )|$", " --json=short", line, count=1), **typed)
                     self.assertEqual(json.loads(output or talk)["schema"], "cluster/1", line)
 
     def test_what_the_manual_names_exists(self):
