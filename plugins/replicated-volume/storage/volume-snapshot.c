@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <sys/sysmacros.h>
+#include <unistd.h>
 
 #include "cluster-lookup.h"
 #include "cluster-run.h"
@@ -15,6 +18,8 @@
 #define SIZE_LEAST (32 * MIB)
 #define SIZE_USUAL (256 * MIB)
 #define TIMEOUT_MS 60000
+#define UNMOUNT_WAIT (20 * G_TIME_SPAN_SECOND)
+#define UNMOUNT_PAUSE_US 50000
 
 /* A primary whose disk has failed, or is catching up, reads from its peer. Its own copy is outdated. */
 static MountEntry *
@@ -104,11 +109,18 @@ check (const VolumeStored *stored, GVariant *input, GError **error)
            (guint) (stored->snapshot_size / MIB));
 }
 
+/* A killed process takes a while to release its mount, and LVM refuses a mounted device without waiting. */
 static gboolean
 remove_volume (const VolumeStored *stored, GError **error)
 {
   g_autofree char *path = g_strconcat (stored->path, VOLUME_SNAPSHOT_SUFFIX, NULL);
+  gint64 deadline = g_get_monotonic_time () + UNMOUNT_WAIT;
+  int fd;
 
+  while ((fd = open (path, O_RDONLY | O_EXCL | O_CLOEXEC)) < 0 && errno == EBUSY && g_get_monotonic_time () < deadline)
+    g_usleep (UNMOUNT_PAUSE_US);
+  if (fd >= 0)
+    close (fd);
   return volume_lvm_run (CLUSTER_ARGV ("lvremove", "--yes", path), error);
 }
 
@@ -143,7 +155,6 @@ volume_snapshot_control (const char *verb, GVariant *input, GVariant **output, G
   return is_done ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }
 
-/* LVM waits some seconds for the killed processes to close it. */
 gboolean
 volume_snapshot_drop (const VolumeStored *stored, GError **error)
 {
