@@ -208,26 +208,40 @@ volume_pool_file_grow (const char *path, guint64 size, GError **error)
 gboolean
 volume_pool_file_remove (const char *path, const char *device, GError **error)
 {
-  g_autofree char *directory = g_path_get_dirname (path), *printed = NULL;
+  g_autofree char *directory = g_path_get_dirname (path);
 
   if (unlink (path) != 0)
     return volume_fail_on_path (error, path);
   rmdir (directory);
-  printed = run_losetup (CLUSTER_ARGV ("losetup", "--detach", device), error);
+  return volume_pool_file_detach (device, error);
+}
+
+gboolean
+volume_pool_file_detach (const char *device, GError **error)
+{
+  g_autofree char *printed = run_losetup (CLUSTER_ARGV ("losetup", "--detach", device), error);
+
   if (printed != NULL)
     renew_device (device);
   return printed != NULL;
 }
 
 gboolean
+volume_pool_file_is_unlinked (const char *device)
+{
+  g_autofree char *file = read_setting (device, "loop/backing_file");
+
+  return g_str_has_suffix (file, " (deleted)");
+}
+
+gboolean
 volume_pool_file_is_deleted (const char *device)
 {
-  g_autofree char *name = g_path_get_basename (device), *file = NULL;
+  g_autofree char *name = g_path_get_basename (device);
   g_autofree char *pattern = g_strdup_printf ("/sys/block/%s/slaves/*/slaves/loop*", name);
   glob_t loops = { 0 };
+  gboolean is_deleted = glob (pattern, 0, NULL, &loops) == 0 && volume_pool_file_is_unlinked (loops.gl_pathv[0]);
 
-  if (glob (pattern, 0, NULL, &loops) == 0)
-    file = read_setting (loops.gl_pathv[0], "loop/backing_file");
   globfree (&loops);
-  return file != NULL && g_str_has_suffix (file, " (deleted)");
+  return is_deleted;
 }

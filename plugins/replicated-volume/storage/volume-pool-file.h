@@ -29,6 +29,9 @@ char *volume_pool_file_build_command (const char *path);
 /* Creates or enlarges the file, and returns its loop device. */
 char *volume_pool_file_grow (const char *path, guint64 size, GError **error);
 gboolean volume_pool_file_remove (const char *path, const char *device, GError **error);
+gboolean volume_pool_file_detach (const char *device, GError **error);
+/* Whether @device is a loop device whose file has been deleted. */
+gboolean volume_pool_file_is_unlinked (const char *device);
 /* Whether the DRBD device @device is on a file that has been deleted while it was attached. */
 gboolean volume_pool_file_is_deleted (const char *device);
 

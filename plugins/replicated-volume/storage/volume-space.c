@@ -224,6 +224,36 @@ enable_autoactivation (const char *group, GError **error)
   return rows != NULL && volume_lvm_run (CLUSTER_ARGV ("vgchange", "--setautoactivation=y", group), error);
 }
 
+/* Frees the pool file if it has no logical volumes, and likewise each deleted file that is still attached. LVM refuses
+ * both commands if they would lose a logical volume. It lists a member of a lost group in the group "[unknown]". */
+static gboolean
+release_files (GError **error)
+{
+  g_auto (VolumeSpace) self = { 0 };
+  g_autoptr (GPtrArray) members = read_members (&self, FALSE, error);
+
+  for (guint i = 0; members != NULL && i < members->len; i++)
+    {
+      char **member = members->pdata[i];
+      const char *device = member[MEMBER_DEVICE], *group = member[MEMBER_GROUP];
+      gboolean is_present = member == find_member (members, self.file.device);
+
+      if (!g_str_has_prefix (member[MEMBER_UUID], OWN_UUID_PREFIX)
+          || g_ascii_strtoull (member[MEMBER_USED], NULL, 10) > 0
+          || (!is_present && !volume_pool_file_is_unlinked (device)))
+        continue;
+      if (*group != '\0'
+          && !volume_lvm_run (g_str_equal (member[MEMBER_ALLOCATABLE], "1") ? CLUSTER_ARGV ("vgremove", group)
+                                                                            : CLUSTER_ARGV ("vgreduce", group, device),
+                              error))
+        return FALSE;
+      if (is_present ? !volume_pool_file_remove (VOLUME_POOL_FILE, self.file.device, error)
+                     : !volume_pool_file_detach (device, error))
+        return FALSE;
+    }
+  return members != NULL;
+}
+
 void
 volume_space_clear (VolumeSpace *self)
 {
@@ -320,7 +350,10 @@ volume_space_move (ClusterResource *resource, const char *disk, GError **error)
 
   if (lock < 0 || !volume_space_read (&self, disk, error))
     return FALSE;
-  if (self.file.group == NULL || (self.group != NULL && !g_str_equal (self.group, self.file.group)))
+  /* A power cut can leave the file behind after it has left its group. */
+  if (self.file.group == NULL)
+    return release_files (error);
+  if (self.group != NULL && !g_str_equal (self.group, self.file.group))
     return TRUE;
   if (!self.file.is_leaving)
     cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _ ("Moving the pool from %s to %s"), VOLUME_POOL_FILE, disk);
@@ -337,18 +370,10 @@ volume_space_move (ClusterResource *resource, const char *disk, GError **error)
   return TRUE;
 }
 
-/* LVM refuses both commands if they would lose a logical volume. */
 gboolean
 volume_space_release (GError **error)
 {
   g_auto (VolumeLock) lock = volume_space_lock (error);
-  g_auto (VolumeSpace) self = { 0 };
-  g_autoptr (GPtrArray) members = lock >= 0 ? read_members (&self, FALSE, error) : NULL;
 
-  if (members == NULL || self.file.group == NULL || self.file.used > 0)
-    return members != NULL;
-  return volume_lvm_run (self.file.is_leaving ? CLUSTER_ARGV ("vgreduce", self.file.group, self.file.device)
-                                              : CLUSTER_ARGV ("vgremove", self.file.group),
-                         error)
-         && volume_pool_file_remove (VOLUME_POOL_FILE, self.file.device, error);
+  return lock >= 0 && release_files (error);
 }

@@ -52,7 +52,7 @@ char *volume_space_reserve (const char *pool, guint64 bytes, GError **error);
 /* Takes the next step in moving the file's contents to @disk while they are in use, and removes the file at the end.
  * The copying continues in the background. */
 gboolean volume_space_move (ClusterResource *resource, const char *disk, GError **error);
-/* Removes the file if it holds no logical volume. */
+/* Removes the file if it holds no logical volume, and detaches each deleted file that holds none. */
 gboolean volume_space_release (GError **error);
 
 G_END_DECLS
