@@ -9,6 +9,8 @@ file=/var/lib/cluster-pool/pool.img
 is_listed () { [[ $(on "${primary:-n3}" cluster problems | tr -s ' \n' ' ') =~ $1 ]]; }
 serves_page () { [ "$("$lab" client curl -fsS -m 20 "http://$address/")" = "the wiki" ]; }
 has_no_file () { on "$1" test ! -e $file; }
+# size_plus MIB: a size that much larger than the volume's, which follows from the free space in the image.
+size_plus () { echo "$(($(on "$primary" sh -c 'cat /sys/block/drbd[0-9]*/size') / 2048 + $1))M"; }
 
 # check_file NODE...: it uses direct I/O, takes no discards, and has no holes.
 check_file ()

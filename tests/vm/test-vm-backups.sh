@@ -73,7 +73,7 @@ try_overflow ()
 try_grow ()
 {
   hold_backup
-  on "$primary" cluster volume grow wiki 672M
+  on "$primary" cluster volume grow wiki "$(size_plus 32)"
   release_backup 'was interrupted'
 }
 
@@ -114,11 +114,12 @@ back_up_commits ()
   mv "$shared/saved-commits" "$shared/commits"
 }
 
+# The first volume has taken half of the room on the root disk, and has grown since. A second one must be smaller.
 try_restore ()
 {
   back_up_commits
   on "$primary" rm /var/www/html/index.html
-  on "$primary" cluster backup restore wiki --yes
+  on "$primary" cluster backup restore wiki --size=256M --yes
   serves_page
   on "$primary" cluster volume list | grep -E '^wiki +- +kept'
   start_client
@@ -142,6 +143,7 @@ cp -a "$shared"/{vault,password,commits} "$rescued"
 prepared trio
 mv "$rescued"/* "$shared"
 rmdir "$rescued"
+within 180 are_up n1 n2 n3
 address=10.77.1.102
 on n1 cluster backup restore --repository=/shared/vault --password=@/shared/password --address=$address --yes
 serves_page

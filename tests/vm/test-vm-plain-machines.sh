@@ -16,11 +16,14 @@ here=$(dirname "$(readlink -f "$0")")/../lab
 . "$here/vm-wiki.sh"
 
 steps=("${@:2}")
-[ $# -gt 1 ] || steps=(adopt drill power-cut grow full-root shutdown missing-file memory hand-back disk)
+[ $# -gt 1 ] || steps=(adopt drill power-cut grow full-root shutdown missing-file memory hand-back disk leftovers)
 
 size_of_file () { on "$1" stat -c %s $file; }
 size_of_volume () { on "$primary" df --block-size=1M --output=size /var/lib/mysql | sed 1d; }
 server_id () { process_of_service "$primary" mariadb; }
+# A copy of the whole volume is slow under emulation.
+await_full_copy () { within 1200 drbd_shows "$1" 'Connected.*UpToDate/UpToDate'; }
+has_only_disk () { on "$1" sh -c '[ "$(pvs --noheadings --options pv_name | xargs)$(losetup)" = /dev/vdd ]'; }
 
 try_drill () { on n3 cluster drill wiki --yes; serves_page; }
 
@@ -38,8 +41,7 @@ try_grow ()
 
   server=$(server_id) before=$(size_of_file "$secondary") size=$(size_of_volume)
   is_refused 'must leave.*too little' on n3 cluster volume grow wiki 3G
-  # The file is 5 MiB larger than its volume.
-  on n3 cluster volume grow wiki $(((before >> 20) + 59))M
+  on n3 cluster volume grow wiki "$(size_plus 64)"
   [ "$(size_of_volume)" -ge $((size + 50)) ] || wrong "the file system has not grown"
   [ $((($(size_of_file "$secondary") - before) >> 20)) = 64 ] || wrong "the file has not grown by what the volume needs"
   [ "$(server_id)" = "$server" ] || wrong "the server was restarted"
@@ -47,16 +49,24 @@ try_grow ()
   check_file n1 n2
 }
 
-# The writes go to blocks of the file that were never written.
+# The writes go to blocks of the file that were never written. A full node does not vote, so the nodes take turns.
+# clusterd can give up its reserve at any moment, so the last loop ends only when a write has failed.
 try_full-root ()
 {
-  on_each 'for size in 256M 4M 64K 4K; do while fallocate -l $size "$(mktemp -up /var/tmp filler.XXXXXX)"; do :; done; done 2>/dev/null
-    ! head -c 1M /dev/zero >/var/tmp/filler.last 2>/dev/null' n1 n2
-  on "$primary" dd if=/dev/zero of=/var/lib/mysql/ballast bs=1M count=100 conv=fsync status=none
-  await_commits "$primary"
-  drbd_shows "$primary" 'Connected.*UpToDate/UpToDate'
-  is_refused 'too little' on n3 cluster volume grow wiki 900M
-  on_each 'rm -f /var/tmp/filler.* /var/lib/mysql/ballast' n1 n2
+  local node
+
+  for node in "$secondary" "$primary"; do
+    on "$node" sh -c 'name () { mktemp -up /var/tmp filler.XXXXXX; }
+      for size in 256M 4M 64K 4K; do while fallocate -l $size "$(name)"; do :; done; done 2>/dev/null
+      while head -c 64K /dev/zero >"$(name)"; do :; done; df /'
+    on "$primary" dd if=/dev/zero of="/var/lib/mysql/ballast.$node" bs=1M count=100 conv=fsync status=none
+    await_commits "$primary"
+    drbd_shows "$primary" 'Connected.*UpToDate/UpToDate'
+    is_refused "$node.*too little" on n3 cluster volume grow wiki "$(size_plus 64)"
+    on "$node" sh -c 'rm /var/tmp/filler.*'
+    within 120 survives_next n3
+  done
+  on "$primary" rm /var/lib/mysql/ballast.n{1,2}
 }
 
 # restart_cleanly NODE: the root file system must need no recovery, so nothing has held it open for writing.
@@ -83,7 +93,7 @@ try_missing-file ()
   sleep 35
   has_no_file "$secondary" || wrong "the file was created again"
   on n3 cluster volume replace wiki "$secondary" --yes
-  await_drbd "$secondary" 'Connected.*UpToDate/UpToDate'
+  await_full_copy "$secondary"
   check_file "$secondary"
 }
 
@@ -101,7 +111,8 @@ END
   on "$secondary" sh -c 'drbdsetup invalidate /dev/drbd[0-9]*'
   await_drbd "$secondary" SyncTarget
   on "$primary" timeout 600 dd if=/dev/zero of=/var/lib/mysql/ballast bs=1M count=250 conv=fsync
-  await_drbd "$primary" 'Primary.*UpToDate/UpToDate'
+  await_full_copy "$primary"
+  drbd_shows "$primary" ro:Primary
   on_each 'grep MemAvailable /proc/meminfo; systemctl is-active hog; systemctl stop hog; rm -f /var/lib/mysql/ballast
     ! dmesg | grep -E "blocked for more|Out of memory"' n1 n2
 }
@@ -120,6 +131,7 @@ try_hand-back ()
   restart_cleanly "$primary"
   within 300 are_up n1 n2 n3
   on n3 cluster group create wiki --template=mariadb --set=address=$address --set=storage-type=replicated
+  await_full_copy "$primary"
 }
 
 # No step can follow that needs the file.
@@ -134,8 +146,23 @@ try_disk ()
   within 400 has_no_file n1
   within 400 has_no_file n2
   [ "$(server_id)" = "$server" ] || wrong "the server was restarted"
-  within 60 on_each '[ "$(pvs --noheadings --options pv_name | xargs)$(losetup)" = /dev/vdd ]' n1 n2
+  within 60 has_only_disk n1
+  within 60 has_only_disk n2
   try_move
+}
+
+# It follows "disk". One file is as a power cut leaves it at the end of the move. The other was deleted with a copy in it.
+try_leftovers ()
+{
+  local label='fallocate -l 32M /var/tmp/pool; loop=$(losetup --find --show /var/tmp/pool)
+    pvcreate --norestorefile --uuid Cluste-rVol-0000-0000-0000-0000-000000 $loop'
+
+  on "$secondary" sh -ec "$label; losetup --detach \$loop; mkdir -p ${file%/*}; mv /var/tmp/pool $file"
+  within 120 has_no_file "$secondary"
+  within 60 has_only_disk "$secondary"
+  on "$primary" sh -ec "$label; vgcreate lost \$loop; lvcreate --size=4M --addtag cluster-volume=lost lost; rm /var/tmp/pool"
+  on n3 cluster volume delete lost --node="$primary" --yes
+  within 60 has_only_disk "$primary"
 }
 
 open_vm_lab plain-machines "$1"
