@@ -130,7 +130,7 @@ on_each ()
     jobs+=($!)
   done
   for job in "${jobs[@]}"; do
-    wait "$job"
+    wait "$job" || return
   done
 }
 
