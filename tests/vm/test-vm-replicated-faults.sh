@@ -169,12 +169,15 @@ try_blackout ()
 }
 
 # Shows that this test can fail: with this policy, DRBD does not suspend writes. It must be the last step.
+# DRBD would give up its peer just when the server is frozen, so it gets a shorter timeout. Its minor number is its port.
 try_resource-only ()
 {
-  local lost
+  local port lost
 
-  # shellcheck disable=SC2016
-  on "$primary" sh -c 'drbdsetup disk-options /dev/drbd[0-9]* --fencing=resource-only'
+  port=$(on "$primary" sh -c 'echo /dev/drbd[0-9]*' | tr -cd 0-9)
+  on "$primary" drbdsetup disk-options "/dev/drbd$port" --fencing=resource-only
+  on "$primary" drbdsetup net-options "ipv4:169.254.212.${primary#n}:$port" "ipv4:169.254.212.${secondary#n}:$port" \
+    --ping-timeout=15
   isolate_primary
   await_commits "$secondary"
   "$lab" kill "$primary"
