@@ -104,8 +104,8 @@ try_strangers ()
   on n1 systemctl stop listener
 
   key=$(on n1 wg show cluster-wg private-key)
-  ! on n1 sh -c 'journalctl; cluster config export; cluster attribute list; cat /var/lib/cluster/cluster.db*' \
-    | grep -aF -- "$key" >/dev/null || wrong "the private key has left its file"
+  on n1 sh -ec 'journalctl; cluster config export; cluster attribute list; cat /var/lib/cluster/cluster.db*' >"$shared/records"
+  ! grep -aqF -- "$key" "$shared/records" || wrong "the private key has left its file"
 }
 
 try_repair ()
@@ -120,13 +120,17 @@ try_repair ()
 
 uses_endpoint () { [[ $(on n1 wg show cluster-wg endpoints) == *"$1:5414"* ]]; }
 
+# The earlier faults may have left the tunnel on either network.
 try_network ()
 {
-  "$lab" cut n2 0
-  within 120 uses_endpoint 10.77.2.2
+  local cable=0
+
+  uses_endpoint 10.77.1.2 || cable=1
+  "$lab" cut n2 $cable
+  within 120 uses_endpoint "10.77.$((2 - cable)).2"
   await_both $inside
   expect_rows hidden
-  "$lab" heal n2 0
+  "$lab" heal n2 $cable
   on n1 cluster resource set files-volume Network=10.77.3.0/24
   within 200 uses_endpoint 10.77.3.2
   on n1 cluster resource set files-volume Network=
