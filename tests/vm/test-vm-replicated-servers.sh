@@ -77,7 +77,7 @@ add_share ()
   on_each "printf '%s\n' '[projects]' 'path = /srv/projects' 'read only = no' >>/etc/samba/smb.conf" n1 n2
   on n1 sh -ec 'install -d -o ann /srv/projects; smbcontrol smbd reload-config'
   echo plan | client smbclient "//${addresses[files]}/projects" --user=ann%secret --timeout=60 --command='put - plan'
-  within 180 on n1 sh -c 'cluster problems | grep "cluster volume add files /srv/projects"'
+  within 180 on n1 sh -c 'cluster problems --json | grep "cluster volume add files /srv/projects"'
   on n3 cluster volume add files /srv/projects --yes
   is_refused 'on the volume already' on n1 cluster volume add files /srv/projects --yes
   within 60 on n2 test -e /srv/projects/README.cluster-volume
@@ -104,9 +104,11 @@ check_standby ()
   local -A packages=([mail]=postfix [db]=postgresql-common [files]=samba)
 
   for group in "${groups[@]}"; do
-    within 60 on n2 sh -c "find ${directories[$group]} -name README.cluster-volume | xargs lsattr -l | grep Immutable"
-    on n2 sh -ec "sed -i '/^Package: ${packages[$group]}\$/,/^\$/s/ok installed/ok half-configured/' /var/lib/dpkg/status
-      DEBIAN_FRONTEND=noninteractive dpkg --configure ${packages[$group]}"
+    within 60 on n2 sh -c "find ${directories[$group]} -name README.cluster-volume | xargs -r lsattr -l | grep Immutable"
+    # Without Config-Version, the scripts would run as in a first installation.
+    on n2 sed -i "/^Package: ${packages[$group]}\$/,/^\$/{s/ok installed/ok half-configured/; s/^Version: .*/&\nConfig-&/}" \
+      /var/lib/dpkg/status
+    on n2 DEBIAN_FRONTEND=noninteractive dpkg --configure "${packages[$group]}"
   done
   [[ " ${groups[*]} " != *" files "* ]] || is_refused 'not permitted' on n2 touch /srv/share/scan /var/lib/samba/new
   [[ " ${groups[*]} " == *" mail "* ]] || return 0
