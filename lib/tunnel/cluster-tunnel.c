@@ -129,6 +129,23 @@ update_peers (ClusterTunnel *self, GVariant *ids)
   return g_strv_builder_end (members);
 }
 
+/* WireGuard follows the last packet, so the tunnel would stay on any network to which a fault or a change has led it.
+ */
+static void
+return_to_first_network (ClusterTunnel *self)
+{
+  for (guint i = 0; i < self->peers->len; i++)
+    {
+      Peer *peer = self->peers->pdata[i];
+
+      if (peer->answers && !peer->base.is_pinned && tunnel_checks_reach_udp (peer->base.endpoints[0], NULL))
+        {
+          peer->base.attempt = 0;
+          peer->base.is_sought = TRUE;
+        }
+    }
+}
+
 static void
 repair (ClusterTunnel *self, const char *const *members, const char *endpoint)
 {
@@ -143,6 +160,7 @@ repair (ClusterTunnel *self, const char *const *members, const char *endpoint)
   if (user.address == NULL || user.endpoint == NULL)
     return;
   g_clear_error (&self->failure);
+  return_to_first_network (self);
   key = tunnel_device_apply (&user, &self->failure);
   if (key != NULL && self->listener == NULL)
     self->listener = tunnel_checks_listen (address, &self->failure);
