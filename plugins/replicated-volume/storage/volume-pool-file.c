@@ -19,6 +19,7 @@
 #include "volume-tool.h"
 
 #define GIB ((guint64) 1 << 30)
+#define PIECE ((off_t) 256 << 20)
 #define LOSETUP_TIMEOUT_MS 60000
 
 static char *
@@ -95,13 +96,23 @@ sync_directory (const char *path, GError **error)
   return is_done;
 }
 
+/* XFS wants free space for the whole range, also for the blocks that the file already has. */
+static gboolean
+allocate_in_pieces (int fd, off_t size)
+{
+  for (off_t at = 0; at < size; at += PIECE)
+    if (fallocate (fd, 0, at, MIN (size - at, PIECE)) != 0)
+      return FALSE;
+  return TRUE;
+}
+
 /* It fills holes too. After a failure, ext4 would keep what it has allocated so far. */
 static gboolean
 allocate (const char *path, guint64 size, GError **error)
 {
   int fd = open (path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   off_t before = fd >= 0 ? lseek (fd, 0, SEEK_END) : -1;
-  gboolean is_done = (before >= 0 && fallocate (fd, 0, 0, MAX ((off_t) size, before)) == 0 && fsync (fd) == 0)
+  gboolean is_done = (before >= 0 && allocate_in_pieces (fd, MAX ((off_t) size, before)) && fsync (fd) == 0)
                      || volume_fail_on_path (error, path);
 
   if (!is_done && before >= 0 && (before == 0 ? unlink (path) : ftruncate (fd, before)) != 0)
