@@ -99,6 +99,7 @@ attach (VolumeInstance *self, const VolumeBacking *backing, GError **error)
 
   self->view.is_intact = FALSE;
   self->is_in_doubt = TRUE;
+  self->is_bitmap_sound = FALSE;
   if (!volume_programs_prepare (&self->drbd, backing, error) || !write_note (self, "intact", 0, error)
       || !volume_drbd_attach (&self->drbd, backing->path, backing->metadata_path, error)
       || !volume_instance_observe (self, error))

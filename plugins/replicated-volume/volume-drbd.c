@@ -12,7 +12,7 @@
 /* The numbers are the kernel's interface: include/linux/drbd.h and drbd_genl.h, which it does not install. */
 /* clang-format off */
 enum { GET_STATUS = 2, NEW_MINOR = 5, NEW_RESOURCE = 7, CONNECT = 10, DISCONNECT, ATTACH, RESIZE, PRIMARY, SECONDARY,
-       START_VERIFY = 17, DETACH, RESUME_IO = 24, DOWN = 27, CHANGE_DISK, CHANGE_NET };
+       START_VERIFY = 17, DETACH, INVALIDATE, RESUME_IO = 24, DOWN = 27, CHANGE_DISK, CHANGE_NET };
 enum { IN_CONTEXT = 2, IN_DISK, IN_RESOURCE, IN_NET, IN_ROLE, IN_STATE = 8, IN_VERIFY, IN_DISCONNECT = 12, IN_DETACH };
 enum { CONTEXT_VOLUME = 1, CONTEXT_NAME, CONTEXT_ADDRESS, CONTEXT_PEER_ADDRESS };
 enum { DISK_PATH = 1, DISK_METADATA, DISK_METADATA_INDEX, DISK_FENCING = 7, DISK_RATE, DISK_FILL_TARGET = 13,
@@ -439,6 +439,8 @@ volume_drbd_act (const VolumeDrbd *self, VolumeDrbdAction action, GError **error
       return call (RESUME_IO, self->minor, &message, error);
     case VOLUME_DRBD_RESIZE:
       return call (RESIZE, self->minor, &message, error);
+    case VOLUME_DRBD_INVALIDATE:
+      return call (INVALIDATE, self->minor, &message, error);
     case VOLUME_DRBD_VERIFY:
       return verify (self, error);
     case VOLUME_DRBD_REMOVE:

@@ -73,6 +73,7 @@ typedef enum
   VOLUME_DRBD_RESIZE,
   VOLUME_DRBD_VERIFY,
   VOLUME_DRBD_REMOVE,
+  VOLUME_DRBD_INVALIDATE, /* of a disconnected secondary: its next resynchronization copies everything */
 } VolumeDrbdAction;
 
 /* A minor that belongs to another DRBD resource does not exist. */

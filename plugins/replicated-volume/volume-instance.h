@@ -44,6 +44,7 @@ typedef struct
   gint64 connect_at;
   guint n_attempts; /* since it was last connected */
   gboolean is_verifying;
+  gboolean is_bitmap_sound; /* since the attach, no power cut can have undone a part of a resynchronization */
 
   gboolean is_copied; /* the first pass of the import is done */
   char *import_error;

@@ -6,6 +6,20 @@
 
 #define MAX_PAUSE_S 10
 
+/* DRBD counts a resynchronized block as done without a flush. After a power cut, the target can lack such blocks: a
+ * disk's cache has lost them, or a pool file still has them as reserved, and reads zeros. */
+static gboolean
+restart_resynchronization (VolumeInstance *self, GError **error)
+{
+  const VolumeState *state = &self->view.state;
+
+  if (!self->is_bitmap_sound && state->disk == VOLUME_DISK_INCONSISTENT && !state->is_blank
+      && !volume_instance_act (self, VOLUME_DRBD_INVALIDATE, error))
+    return FALSE;
+  self->is_bitmap_sound = TRUE;
+  return TRUE;
+}
+
 /* DRBD gives up when it refuses the peer, for example while both are primaries. */
 static gboolean
 connect_to_peer (VolumeInstance *self, VolumeConnection connection, GError **error)
@@ -17,7 +31,8 @@ connect_to_peer (VolumeInstance *self, VolumeConnection connection, GError **err
       || !volume_network_is_usable (self->tunnel, &connection))
     return TRUE;
   connection.secret = secret = volume_network_dup_secret (self->resource, error);
-  if (secret == NULL || !volume_drbd_connect (&self->drbd, &connection, error))
+  if (secret == NULL || !restart_resynchronization (self, error)
+      || !volume_drbd_connect (&self->drbd, &connection, error))
     return FALSE;
   self->n_attempts++;
   self->connect_at = now + MIN (self->n_attempts, MAX_PAUSE_S) * G_TIME_SPAN_SECOND;

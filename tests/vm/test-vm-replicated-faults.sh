@@ -15,9 +15,10 @@ here=$(dirname "$(readlink -f "$0")")/../lab
 
 steps=("${@:2}")
 [ $# -gt 1 ] || steps=(move replication-network cluster-network both-networks hung-service hung-corosync pause
-  pause-secondary power-cut reboot-while-suspended failed-disk stale-copy resync-source resync-target blackout resource-only)
+  pause-secondary power-cut reboot-while-suspended failed-disk stale-copy resync-source resync-target new-target blackout resource-only)
 
 boot_of () { on "$1" cat /proc/sys/kernel/random/boot_id; }
+has_verified () { [[ $(on "$primary" cluster volume show shop --json) == *verified_at* ]]; }
 # The client still reaches the primary.
 part_primary () { "$lab" partition "$primary" "$secondary,n3"; }
 isolate_primary () { part_primary; "$lab" cut "$primary" $replication_cable; }
@@ -159,6 +160,24 @@ try_resync-target ()
   "$lab" start "$secondary"
   await_two_copies shop
   try_move
+}
+
+# The new copy is in blocks that the pool file has only reserved, and nothing flushes them before the power cut.
+try_new-target ()
+{
+  stop_client
+  on "$primary" sync
+  limit_replication 16mbit
+  on n3 cluster volume replace shop "$secondary" --yes
+  await_drbd "$secondary" 'sync.ed: *[1-9][0-9]\.'
+  "$lab" kill "$secondary"
+  unlimit_replication
+  "$lab" start "$secondary"
+  await_two_copies shop
+  on n3 cluster volume verify shop
+  within 300 has_verified
+  drbd_shows "$primary" 'oos:0$' || wrong "the copies differ"
+  start_client 10.77.1.1 10.77.1.2
 }
 
 try_blackout ()

@@ -121,6 +121,7 @@ finish_copying (Machine *m, Machine *peer)
 {
   if (peer->drbd.disk != UP_TO_DATE)
     return;
+  world_require (!m->disk.has_holes, "a copy with holes has become up to date");
   m->disk.writes = peer->disk.writes;
   m->disk.uuid = peer->disk.uuid;
   m->disk.base = m->disk.has_crashed = m->drbd.out_of_sync = 0;
@@ -193,6 +194,11 @@ act (Machine *m, Machine *peer, VolumeDrbdAction action)
       if (is_in_sync)
         m->drbd.link = VOLUME_LINK_VERIFYING;
       return is_in_sync;
+    case VOLUME_DRBD_INVALIDATE:
+      world_require (m->drbd.disk == VOLUME_DISK_INCONSISTENT && m->drbd.link == VOLUME_LINK_NONE,
+                     "a usable copy was invalidated");
+      m->disk.has_holes = FALSE;
+      return TRUE;
     case VOLUME_DRBD_REMOVE:
     default:
       fake_drbd_vanish (m);
@@ -247,6 +253,7 @@ void
 fake_drbd_vanish (Machine *m)
 {
   m->disk.has_crashed |= m->drbd.is_primary;
+  m->disk.has_holes |= m->drbd.disk == VOLUME_DISK_INCONSISTENT && m->disk.uuid != 1;
   m->drbd = (VolumeState){ 0 };
   world.is_wired = m->is_mounted = m->has_users = m->has_frozen_write = FALSE;
 }
@@ -298,8 +305,8 @@ volume_drbd_set_timeouts (const VolumeDrbd *self, guint detection_ms, GError **e
 gboolean
 volume_drbd_act (const VolumeDrbd *self, VolumeDrbdAction action, GError **error)
 {
-  static const char *const names[] = { "primary", "primary alone", "secondary", "leave",  "cut",
-                                       "detach",  "resume",        "resize",    "verify", "down" };
+  static const char *const names[] = { "primary", "primary alone", "secondary", "leave", "cut",       "detach",
+                                       "resume",  "resize",        "verify",    "down",  "invalidate" };
   Machine *m = world.caller;
 
   return world_pause (m, names[action], error)

@@ -96,7 +96,7 @@ volume_programs_create_metadata (const VolumeDrbd *drbd, const VolumeBacking *ba
     return FALSE;
   disk->state = VOLUME_DISK_INCONSISTENT;
   disk->uuid = 1;
-  disk->base = disk->writes = disk->has_crashed = 0;
+  disk->base = disk->writes = disk->has_crashed = disk->has_holes = 0;
   disk->capacity = disk->size;
   return TRUE;
 }

@@ -110,7 +110,7 @@ START_TEST (requests_are_as_recorded)
   ck_assert (volume_drbd_attach (&drbd, "/dev/vg/data", "/dev/vg/meta1", NULL));
   ck_assert (volume_drbd_connect (&drbd, &connection, NULL));
   ck_assert (volume_drbd_set_timeouts (&drbd, 9000, NULL));
-  for (VolumeDrbdAction action = VOLUME_DRBD_PROMOTE; action <= VOLUME_DRBD_REMOVE; action++)
+  for (VolumeDrbdAction action = VOLUME_DRBD_PROMOTE; action <= VOLUME_DRBD_INVALIDATE; action++)
     ck_assert (volume_drbd_act (&drbd, action, NULL));
   ck_assert (g_file_get_contents (path, &recorded, NULL, NULL));
   ck_assert_str_eq (requests->str, recorded);

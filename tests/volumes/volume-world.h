@@ -18,7 +18,8 @@ typedef struct
   guint64 uuid, base; /* base: the generation that the peer has, or 0 */
   guint64 capacity;
   gboolean has_crashed;
-  guint writes; /* how many acknowledged writes it has, without a gap */
+  gboolean has_holes; /* it has lost blocks that a resynchronization counts as done */
+  guint writes;       /* how many acknowledged writes it has, without a gap */
 } Disk;
 
 /* A machine is its own resource handle. */

@@ -22,6 +22,7 @@ FAULTS = [
     ("a candidate leaves its peer in the record", "role", "!volume_rules_may_admit (view)", "FALSE"),
     ("a missing current copy is created again", "copy", "volume_rules_is_current (&self->view)", "FALSE"),
     ("an old order is carried out again", "copy", 'read_note (self, "order")', "0"),
+    ("a resynchronization continues after a power cut", "link", "!self->is_bitmap_sound", "FALSE"),
     ("a lost record makes the volume new", "copy", "!backing->is_imported && !record->is_ready", "TRUE"),
 ]
 
