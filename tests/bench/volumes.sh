@@ -188,7 +188,7 @@ share () { awk -v part="$(median "$1-writes")" -v whole="$(median "$2-writes")" 
 # figures_of SIDE [MORE]
 figures_of () { echo "\"$1\": {${2:-}\"volume_power_s\": $(median "$1-power"), \"volume_move_s\": $(median "$1-move"), \"volume_writes\": $(median "$1-writes")}"; }
 
-open_vm_lab volumes "$1"
+open_vm_lab volumes "$1" --slow-clocks
 work=$(mktemp -d)
 at_end () { stop_client; rm -rf "$work"; }
 prepared shop

@@ -9,6 +9,7 @@
 The first address is the virtual one. The others are those of the nodes, and also reach a deposed primary.
 """
 import itertools
+import os
 import pathlib
 import sys
 import threading
@@ -18,10 +19,21 @@ from typing import Any
 
 import pymysql
 
+SLOWDOWN = int(os.environ.get("CLUSTER_VM_SLOWDOWN", 1))
+
+
+def now() -> float:
+    """All times are those of the lab's machines."""
+    return time.monotonic() / SLOWDOWN
+
+
+def sleep(seconds: float) -> None:
+    time.sleep(seconds * SLOWDOWN)
+
 
 def connect(address: str, timeout: float) -> Any:
-    return pymysql.connect(host=address, user="lab", database="lab", autocommit=True, connect_timeout=timeout,
-                           read_timeout=900).cursor()
+    return pymysql.connect(host=address, user="lab", database="lab", autocommit=True,
+                           connect_timeout=timeout * SLOWDOWN, read_timeout=900 * SLOWDOWN).cursor()
 
 
 class Writer:
@@ -41,18 +53,18 @@ class Writer:
                 number = next(self.numbers)
                 cursor.execute(f"insert into commits values ({number})")
                 with self.log.open("a") as log:
-                    log.write(f"{number} {time.monotonic():.3f} {self.address} {node}\n")
+                    log.write(f"{number} {now():.3f} {self.address} {node}\n")
                 if self.thread is not threading.current_thread():
                     cursor.connection.close()
                     return
-                self.deadline = time.monotonic() + self.patience
-                time.sleep(0.25)
+                self.deadline = now() + self.patience
+                sleep(0.25)
         except (pymysql.Error, OSError):
-            time.sleep(self.patience / 10)
+            sleep(self.patience / 10)
 
     def reconnect_if_stalled(self) -> None:
-        if not self.thread.is_alive() or time.monotonic() > self.deadline:
-            self.deadline = time.monotonic() + self.patience
+        if not self.thread.is_alive() or now() > self.deadline:
+            self.deadline = now() + self.patience
             self.thread = threading.Thread(target=self.commit_until_replaced, daemon=True)
             self.thread.start()
 
@@ -63,7 +75,7 @@ def write(log: pathlib.Path, *addresses: str) -> None:
     while True:
         for writer in writers:
             writer.reconnect_if_stalled()
-        time.sleep(0.05)
+        sleep(0.05)
 
 
 def read(log: pathlib.Path, address: str) -> None:
@@ -71,8 +83,8 @@ def read(log: pathlib.Path, address: str) -> None:
     while True:
         cursor.execute("select 1")
         with log.open("a") as answers:
-            answers.write(f"{time.monotonic():.3f}\n")
-        time.sleep(0.1)
+            answers.write(f"{now():.3f}\n")
+        sleep(0.1)
 
 
 def print_lost(log: pathlib.Path, address: str) -> None:

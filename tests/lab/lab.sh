@@ -194,7 +194,7 @@ verb_stop ()
 {
   known "$1"
   inside "$1" systemctl --no-block poweroff
-  until_true 900 is_gone "$1" || die "$1 did not shut down; power it off with: $0 kill $1"
+  until_true $((900 * ${CLUSTER_VM_SLOWDOWN:-1})) is_gone "$1" || die "$1 did not shut down; power it off with: $0 kill $1"
   power_off "$1"
 }
 

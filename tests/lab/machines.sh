@@ -47,14 +47,14 @@ on () { "$lab" exec "$@"; }
 # within SECONDS COMMAND...: far more than it takes; a machine with much else to do is slow.
 within ()
 {
-  local end=$((SECONDS + $1)) limit=$1 pause_ms=50 pause
+  local end=$((SECONDS + $1 * ${CLUSTER_VM_SLOWDOWN:-1})) limit=$1 pause_ms=50 pause
   shift
 
   until "$@" >/dev/null 2>&1; do
     [ $SECONDS -lt $end ] || wrong "not within $limit s: $*"
     # Each try starts several processes: poll less often during a long wait, since other labs need the processors.
     printf -v pause '0.%03d' $pause_ms
-    [ -z "${CLUSTER_LAB_VM:-}" ] || pause=2
+    [ -z "${CLUSTER_LAB_VM:-}" ] || pause=$((1 + ${CLUSTER_VM_SLOWDOWN:-1}))
     read -r -t "$pause" <> <(:) || true
     [ $pause_ms -ge 400 ] || pause_ms=$((pause_ms + 50))
   done

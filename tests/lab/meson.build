@@ -7,6 +7,8 @@ foreach cgroups : ['hybrid', 'unified']
 endforeach
 test('install-packages', bash, args: files('test-install-packages.sh'), suite: 'lab', timeout: 120, priority: 10)
 wrong_clock = shared_module('wrong-clock', 'wrong-clock.c', include_directories: root_inc)
+# Labs compile their own, with their factor.
+shared_module('slow-clock', 'slow-clock.c')
 foreach subject : ['clients', 'databases', 'guests', 'nodes', 'recovery', 'services', 'upgrades']
   subdir(subject)
 endforeach

@@ -7,7 +7,7 @@ export CLUSTER_LAB_VM=1
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
 
-# open_vm_lab NAME BUILD_DIRECTORY: the lab ends with the test, after at_end.
+# open_vm_lab NAME BUILD_DIRECTORY [--slow-clocks]: the lab ends with the test, after at_end.
 open_vm_lab ()
 {
   need_lab
@@ -22,11 +22,16 @@ open_vm_lab ()
     product=(--packages "$build/packages")
     image=$("$here/vm-image.sh" "$build/packages")
   fi
+  [[ ${3:-} = --slow-clocks && $(<"$image/accelerator") = tcg ]] || CLUSTER_VM_SLOWDOWN=1
+  export CLUSTER_VM_SLOWDOWN=${CLUSTER_VM_SLOWDOWN:-4}
   trap close_vm_lab EXIT
   trap 'echo "WRONG: exit code $? in line $LINENO: $BASH_COMMAND"' ERR
   # ssh would read the terminal.
   exec </dev/null
 }
+
+# Like sleep, in the machines' time.
+let_pass () { sleep $(($1 * CLUSTER_VM_SLOWDOWN)); }
 
 close_vm_lab ()
 {
@@ -47,7 +52,7 @@ prepared ()
 {
   local saved lock
 
-  saved=$image/$1-$(declare -f make_pair make_trio "make_$1" | cat - "$here/iscsi-target.sh" | sha256sum | cut -c 1-12)
+  saved=$image/$1-$CLUSTER_VM_SLOWDOWN-$(declare -f make_pair make_trio "make_$1" | cat - "$here/iscsi-target.sh" | sha256sum | cut -c 1-12)
   exec {lock}>"$saved.lock"
   flock "$lock"
   if [ ! -d "$saved" ]; then

@@ -14,11 +14,28 @@ tell_qemu () { echo "${*:2}" | socat -t 300 - "UNIX:$base/$1/monitor" | sed '1,2
 suspend_node () { ! is_running "$1" || tell_qemu "$1" stop; }
 resume_node () { ! is_running "$1" || tell_qemu "$1" cont; }
 
+# Makes the machines' clocks CLUSTER_VM_SLOWDOWN times slower than the host's, from now on.
+start_clocks ()
+{
+  echo "$EPOCHSECONDS ${CLUSTER_VM_SLOWDOWN:-1}" >"$base/clock"
+  [ "${CLUSTER_VM_SLOWDOWN:-1}" = 1 ] \
+    || gcc -std=gnu23 -O2 -shared -fPIC -D_GNU_SOURCE "-DSLOWDOWN=$CLUSTER_VM_SLOWDOWN" -o "$base/slow-clock.so" "$here/slow-clock.c"
+}
+
+get_time_of_day ()
+{
+  local start slowdown
+
+  read -r start slowdown <"$base/clock"
+  echo "@$((start + (EPOCHSECONDS - start) / slowdown))"
+}
+
 # The switches' namespace has no route to the outside. It has an address on the control network, and one for clients.
 lay_switches ()
 {
   local cable number
 
+  start_clocks
   ip netns add "$switches"
   for cable in "${vm_cables[@]}"; do
     echo "link add switch$cable address 02:63:6c:00:0$cable:fe up type bridge"
@@ -83,6 +100,8 @@ power_on ()
   mapfile -t devices < <(list_devices "$node" "$(<"$base/disk")")
   (
     enter_cgroups "$node"
+    [ ! -e "$base/slow-clock.so" ] \
+      || qemu=(env "LD_PRELOAD=$base/slow-clock.so" "${qemu[@]}" -rtc "clock=vm,base=$(date -ud "$(get_time_of_day)" +%FT%T)")
     in_switches "${qemu[@]}" -accel "$(<"$image/accelerator")" -daemonize -pidfile "$home/pid" "${devices[@]}" \
       -kernel "$image/vmlinuz" -initrd "$image/initrd" -append "$kernel_options number=${node#n}" \
       -chardev "file,id=console,path=$home/console,append=on" -serial chardev:console \

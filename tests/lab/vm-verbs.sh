@@ -80,7 +80,7 @@ continue_saved ()
 {
   resume_node "$1"
   inside "$1" mount -t 9p -o trans=virtio,msize=262144 shared /shared
-  inside "$1" date --set="@$EPOCHSECONDS" >/dev/null
+  inside "$1" date --set="$(get_time_of_day)" >/dev/null
 }
 
 verb_save ()

@@ -128,7 +128,7 @@ try_restore ()
 # The volume of a restored group has another name.
 await_two_copies () { within 400 on n1 sh -c 'cluster volume list | grep -E " wiki +healthy"'; }
 
-open_vm_lab backups "$1"
+open_vm_lab backups "$1" --slow-clocks
 prepared wiki
 await_two_copies
 set_up

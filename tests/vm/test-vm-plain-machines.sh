@@ -72,11 +72,12 @@ try_full-root ()
 # restart_cleanly NODE: the root file system must need no recovery, so nothing has held it open for writing.
 restart_cleanly ()
 {
-  local since=$SECONDS
+  local since=$SECONDS seconds
 
   "$lab" stop "$1"
-  echo "$1 has shut down in $((SECONDS - since)) s."
-  [ $((SECONDS - since)) -lt 90 ] || wrong "the shutdown has waited for a timeout"
+  seconds=$(((SECONDS - since) / CLUSTER_VM_SLOWDOWN))
+  echo "$1 has shut down in $seconds s."
+  [ $seconds -lt 90 ] || wrong "the shutdown has waited for a timeout"
   "$lab" start "$1"
   on "$1" sh -c '! dmesg | grep "(vda): recovery"'
 }
@@ -90,7 +91,7 @@ try_missing-file ()
   restart_cleanly "$secondary"
   within 300 is_listed "$file is missing.*cluster volume replace '?wiki'? $secondary"
   # The node tries to open its copy every 15 s.
-  sleep 35
+  let_pass 35
   has_no_file "$secondary" || wrong "the file was created again"
   on n3 cluster volume replace wiki "$secondary" --yes
   await_full_copy "$secondary"
@@ -165,7 +166,7 @@ try_leftovers ()
   within 60 has_only_disk "$primary"
 }
 
-open_vm_lab plain-machines "$1"
+open_vm_lab plain-machines "$1" --slow-clocks
 if [ "${steps[0]}" = adopt ]; then
   make_wiki
   steps=("${steps[@]:1}")

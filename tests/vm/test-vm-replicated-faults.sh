@@ -69,7 +69,7 @@ check_stale_copy_waits ()
 {
   within 120 node_is n3 "$primary" down
   # This is longer than the lease of the lost node.
-  sleep 45
+  let_pass 45
   on n3 cluster status || true
   ! drbd_shows "$secondary" ro:Primary || wrong "the stale copy was promoted"
   "$lab" start "$primary"
@@ -207,7 +207,7 @@ try_resource-only ()
   exit 0
 }
 
-open_vm_lab replicated-faults "$1"
+open_vm_lab replicated-faults "$1" --slow-clocks
 prepared shop
 on n1 uname -r
 await_two_copies shop

@@ -136,7 +136,7 @@ check_refusals ()
   [ -z "$(on n1 pvs)$(on n2 pvs)$(on n1 cluster group list --no-legend)" ] || wrong "a refused command has changed something"
 }
 
-open_vm_lab replicated-servers "$1"
+open_vm_lab replicated-servers "$1" --slow-clocks
 prepared trio
 on_each 'useradd --create-home --uid 2000 ann; echo ann:secret | chpasswd' n1 n2
 for group in "${groups[@]}"; do

@@ -173,7 +173,7 @@ try_new-node ()
   exit 0
 }
 
-open_vm_lab replicated-upkeep "$1"
+open_vm_lab replicated-upkeep "$1" --slow-clocks
 prepared shop
 await_two_copies shop
 start_client

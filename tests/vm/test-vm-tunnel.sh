@@ -10,7 +10,7 @@ set -euo pipefail
 here=$(dirname "$(dirname "$(readlink -f "$0")")")/lab
 # shellcheck source=tests/lab/vm-frame.sh
 . "$here/vm-frame.sh"
-open_vm_lab tunnel "$1"
+open_vm_lab tunnel "$1" --slow-clocks
 steps=("${@:2}")
 [ ${#steps[@]} != 0 ] || steps=(refusals clear change-over strangers repair network power-cut eviction hand-back)
 
