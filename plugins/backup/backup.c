@@ -2,6 +2,8 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <poll.h>
+#include <sys/inotify.h>
 
 #include "backup-job.h"
 #include "backup-machine.h"
@@ -14,8 +16,7 @@
 
 /* The resource type "backup". It never fails and is never an obstacle, so it moves no group. */
 
-#define FOLLOW_STEP_US (50 * G_TIME_SPAN_MILLISECOND)
-#define FOLLOW_STEPS 20
+#define FOLLOW_MS 1000
 
 static gpointer
 open_resource (ClusterResource *resource, GError **error)
@@ -165,20 +166,20 @@ examine (GVariant *input)
                                backup_machine_has_program ("restic"));
 }
 
-/* Returns when the job is done, or after a second. */
+/* Returns when the job is done or has a new status, or after a second. */
 static GVariant *
 follow (const char *job, GError **error)
 {
-  GVariant *status;
+  g_autofree char *directory = g_build_filename (BACKUP_JOBS, job, NULL);
+  struct pollfd change = { inotify_init1 (IN_CLOEXEC), POLLIN };
+  g_autoptr (GVariant) status = NULL;
 
-  for (guint i = 0; (status = backup_job_read_status (job, error)) != NULL; i++)
-    {
-      if (i == FOLLOW_STEPS || cluster_lookup_flag (status, "done"))
-        break;
-      g_variant_unref (status);
-      g_usleep (FOLLOW_STEP_US);
-    }
-  return status;
+  inotify_add_watch (change.fd, directory, IN_MOVED_TO);
+  status = backup_job_read_status (job, NULL);
+  if (status != NULL && !cluster_lookup_flag (status, "done"))
+    poll (&change, 1, FOLLOW_MS);
+  close (change.fd);
+  return backup_job_read_status (job, error);
 }
 
 static ClusterResourceResult
