@@ -335,7 +335,8 @@ backup_contents_describe (BackupTask *task, GVariant *manifest)
   else
     backup_task_add (
       task, "warnings",
-      _ ("No snapshot of %s is possible, so it is saved while it changes. A database there may not restore"),
+      _ (
+        "No snapshot of %s is possible. MariaDB, PostgreSQL, SQLite and Redis are copied online, and other files are saved while they change"),
       cluster_lookup_text (*data, "directory"));
   if (*configuration != NULL)
     backup_task_add (task, "notes", _ ("Save the configuration in %s, and the files that it mentions"),
@@ -347,6 +348,15 @@ backup_contents_describe (BackupTask *task, GVariant *manifest)
     backup_task_add (task, "warnings",
                      _ ("%s is not saved, because it looks like a cache or a shared mount. To save it, add --path"),
                      *path);
+}
+
+const char *
+backup_contents_get_version (BackupTask *task, GVariant *dump)
+{
+  guint version = 0;
+
+  g_variant_lookup (dump, "version", "u", &version);
+  return backup_task_format (task, "%u", version);
 }
 
 GPtrArray *

@@ -9,3 +9,5 @@ GVariant *backup_contents_survey (BackupTask *task, GVariant *group, GError **er
 void backup_contents_describe (BackupTask *task, GVariant *manifest);
 /* Returns the paths to save, none of which is inside another. They belong to the task. */
 GPtrArray *backup_contents_list_paths (BackupTask *task, GVariant *manifest);
+/* Returns the major version of an entry of "dumps", or "0" if its resource has none. */
+const char *backup_contents_get_version (BackupTask *task, GVariant *dump);

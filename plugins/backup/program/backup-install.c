@@ -5,8 +5,10 @@
 #include <fts.h>
 #include <glib/gi18n-lib.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <sys/stat.h>
 
+#include "backup-databases.h"
 #include "backup-install.h"
 
 static GHashTable *
@@ -114,10 +116,15 @@ backup_install_data (BackupTask *task, GVariant *manifest, const char *root, con
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
   {
     const char *path = cluster_lookup_text (*data, "path"), *directory = cluster_lookup_text (*data, "directory");
+    const char *kind = cluster_lookup_text (*data, "kind"), *source = backup_task_format (task, "%s%s", root, path);
+    /* A disk is where this node has mounted it. */
+    g_autofree char *mounted = g_str_equal (kind, "disk") ? realpath (directory, NULL) : NULL;
 
-    if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
+    if (g_str_equal (kind, "volume") || !exists (source))
       continue;
-    if (!put (task, root, path, backup_task_format (task, "%s%s", path, suffix), error))
+    if (!backup_task_call (
+          task, CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "exchange", source, mounted != NULL ? mounted : path, suffix),
+          error))
       return FALSE;
     if (!exists (directory)
         && (!make_parent (directory, error)

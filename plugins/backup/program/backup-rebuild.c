@@ -149,6 +149,20 @@ import (BackupTask *task, const char *definition, gboolean is_plan, GError **err
          != NULL;
 }
 
+/* Only the nodes use the password of a replicated database, so a new one serves as well. */
+static const char *
+add_passwords (BackupTask *task, const char *definition, GError **error)
+{
+  g_autoptr (GRegex) comment = g_regex_new ("^# ReplicationPassword .*", G_REGEX_MULTILINE, 0, NULL);
+  const char *password = backup_setup_make_password (task, error);
+
+  if (password == NULL)
+    return NULL;
+  return backup_task_keep (
+    task, g_regex_replace_literal (comment, definition, -1, 0,
+                                   backup_task_format (task, "ReplicationPassword = %s", password), 0, error));
+}
+
 const char *
 backup_rebuild_plan (BackupRestore *self, GError **error)
 {
@@ -158,11 +172,11 @@ backup_rebuild_plan (BackupRestore *self, GError **error)
   const char *owners =
     backup_task_format (task, "%s, %s", cluster_lookup_text (backup_bus_get_local_node (task), "Name"),
                         self->second != NULL ? cluster_lookup_text (self->second, "Name") : "");
-  const char *definition;
+  const char *definition = add_passwords (task, cluster_lookup_text (self->manifest, "definition"), error);
 
   backup_task_add (task, "notes", _ ("Create group “%s”, as cluster “%s” had it"), task->group,
                    cluster_lookup_text (self->manifest, "cluster"));
-  if (!check_nodes (self, error) || !pair_addresses (self, addresses, error))
+  if (definition == NULL || !check_nodes (self, error) || !pair_addresses (self, addresses, error))
     return NULL;
   /* The import would change a resource of the same name. */
   BACKUP_EACH_ENTRY (resource, task, self->manifest, "resources")
@@ -172,8 +186,7 @@ backup_rebuild_plan (BackupRestore *self, GError **error)
                    cluster_lookup_text (*resource, "name"));
       return NULL;
     }
-  definition = backup_task_keep (
-    task, backup_definition_detach (cluster_lookup_text (self->manifest, "definition"), addresses, owners, omitted));
+  definition = backup_task_keep (task, backup_definition_detach (definition, addresses, owners, omitted));
   for (guint i = 0; i < omitted->len; i++)
     backup_task_add (task, "warnings", _ ("A secret or a dependency is not restored, so set it again: %s"),
                      (char *) omitted->pdata[i]);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <fts.h>
 #include <glib/gi18n-lib.h>
 
 #include "backup-contents.h"
+#include "backup-databases.h"
 #include "backup-restic.h"
 #include "backup-verbs.h"
 #include "backup-view.h"
@@ -22,21 +22,13 @@ read_manifest (BackupTask *task, GError **error)
     task, backup_read_dictionary (backup_task_format (task, "%s" BACKUP_MANIFEST, task->scratch), error));
 }
 
+/* @version may be NULL. */
 static gboolean
-has_file (const char *directory, const char *name)
+start_database (const char *verb, const char *path, const char *version, GError **error)
 {
-  g_autofree char *path = g_build_filename (directory, name, NULL);
-
-  return g_file_test (path, G_FILE_TEST_EXISTS);
-}
-
-static gboolean
-start_database (BackupTask *task, const char *kind, const char *path, GError **error)
-{
-  const char *work = backup_task_format (task, "%s/work", task->scratch);
   g_autofree char *said = cluster_run_for_output (
     &(ClusterRun){
-      .argv = CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), kind, path, work), .name = kind, .starts_daemon = TRUE },
+      .argv = CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), verb, path, version), .name = verb, .starts_daemon = TRUE },
     G_MAXINT, error);
 
   if (said != NULL)
@@ -46,57 +38,59 @@ start_database (BackupTask *task, const char *kind, const char *path, GError **e
   return said != NULL;
 }
 
-static gboolean
-start_databases_in (BackupTask *task, const char *directory, GError **error)
-{
-  FTS *tree = fts_open ((char *const *) CLUSTER_ARGV (directory), FTS_PHYSICAL | FTS_NOCHDIR | FTS_NOSTAT, NULL);
-  gboolean is_sound = tree != NULL || backup_fail_on_path (error, directory);
-  FTSENT *entry;
-
-  while (is_sound && (entry = fts_read (tree)) != NULL)
-    {
-      const char *path = entry->fts_path, *kind = NULL;
-
-      if (entry->fts_info != FTS_D)
-        continue;
-      if (has_file (path, "global/pg_control"))
-        kind = "postgresql";
-      else if (has_file (path, "ibdata1") && has_file (path, "mysql"))
-        kind = "mariadb";
-      if (kind != NULL || entry->fts_level == DEPTH_MAX)
-        fts_set (tree, entry, FTS_SKIP);
-      is_sound = kind == NULL || start_database (task, kind, path, error);
-    }
-  if (tree != NULL)
-    fts_close (tree);
-  return is_sound;
-}
-
 /* Prints the path of each database that works. */
 gboolean
-backup_rehearsal_start_databases (BackupTask *task, GError **error)
+backup_rehearsal_start_databases (BackupTask *task, gboolean tests, GError **error)
 {
   GVariant *manifest = read_manifest (task, error);
+  g_autoptr (GPtrArray) databases = g_ptr_array_new ();
 
   if (manifest == NULL || !backup_view_isolate (task, manifest, task->scratch, error))
     return FALSE;
-  BACKUP_EACH_ENTRY (data, task, manifest, "data")
-  if (!start_databases_in (task, cluster_lookup_text (*data, "path"), error))
+  BACKUP_EACH_TEXT (path, task, manifest, "mariadb")
+  if (!start_database ("load-mariadb", backup_task_format (task, "%s%s", task->scratch, *path), NULL, error))
     return FALSE;
   BACKUP_EACH_ENTRY (dump, task, manifest, "dumps")
   if (!start_database (
-        task, "load",
+        "load-postgresql",
         backup_task_format (task, "%s" BACKUP_CONTENTS "/%s", task->scratch, cluster_lookup_text (*dump, "file")),
-        error))
+        backup_contents_get_version (task, *dump), error))
     return FALSE;
+  BACKUP_EACH_ENTRY (data, task, manifest, "data")
+  if (tests)
+    backup_databases_find (task, cluster_lookup_text (*data, "path"), DEPTH_MAX, databases);
+  for (guint i = 0; i < databases->len; i++)
+    {
+      const BackupDatabase *database = databases->pdata[i];
+
+      if (g_strv_contains (CLUSTER_ARGV ("mariadb", "postgresql"), database->kind)
+          && !start_database (database->kind, database->path, NULL, error))
+        return FALSE;
+    }
   return TRUE;
+}
+
+const char *
+backup_rehearsal_load (BackupTask *task, gboolean tests, GError **error)
+{
+  const char *const *argv = CLUSTER_ARGV ((BACKUP_PROGRAM), tests ? "start-databases" : "load-dumps", task->id);
+  g_auto (ClusterRunResult) result = { 0 };
+
+  backup_task_show (task, _ ("Starting the databases"), -1);
+  if (!backup_task_run (task, &(ClusterRun){ .argv = argv, .accepts_any_status = TRUE }, &result, error))
+    return NULL;
+  if (result.exit_code == 0)
+    return backup_task_format (task, "%s", g_strchomp (result.output));
+  backup_fail (error, CLUSTER_ERROR_FAILED, _ ("A database does not work after the restore: %s"), result.reason);
+  return NULL;
 }
 
 static gboolean
 check_complete (BackupTask *task, GVariant *manifest, GError **error)
 {
   BACKUP_EACH_ENTRY (data, task, manifest, "data")
-  if (!has_file (task->scratch, cluster_lookup_text (*data, "path")))
+  if (!g_file_test (backup_task_format (task, "%s%s", task->scratch, cluster_lookup_text (*data, "path")),
+                    G_FILE_TEST_EXISTS))
     return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("The backup lacks %s"), cluster_lookup_text (*data, "path"));
   return TRUE;
 }
@@ -106,7 +100,7 @@ backup_rehearsal_run (BackupTask *task, GError **error)
 {
   gint64 start = g_get_monotonic_time (), time = 0, seconds;
   GVariant *backup = backup_restic_choose (task, error), *manifest = NULL;
-  g_auto (ClusterRunResult) result = { 0 };
+  const char *names;
   g_auto (GStrv) databases = NULL;
   guint64 bytes;
 
@@ -114,18 +108,10 @@ backup_rehearsal_run (BackupTask *task, GError **error)
       && backup_restic_check_room (task, backup, BACKUP_SCRATCH, &bytes, error)
       && backup_restic_restore (task, backup, CLUSTER_ARGV (NULL), task->scratch, bytes, TRUE, error))
     manifest = read_manifest (task, error);
-  if (manifest == NULL || !check_complete (task, manifest, error))
+  if (manifest == NULL || !check_complete (task, manifest, error)
+      || (names = backup_rehearsal_load (task, TRUE, error)) == NULL)
     return FALSE;
-  backup_task_show (task, _ ("Starting the databases"), -1);
-  if (!backup_task_run (task,
-                        &(ClusterRun){ .argv = CLUSTER_ARGV ((BACKUP_PROGRAM), "start-databases", task->id),
-                                       .accepts_any_status = TRUE },
-                        &result, error))
-    return FALSE;
-  if (result.exit_code != 0)
-    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("A database does not work after the restore: %s"),
-                        result.reason);
-  databases = g_strsplit (g_strchomp (result.output), "\n", -1);
+  databases = g_strsplit (names, "\n", -1);
   g_variant_lookup (backup, "time", "x", &time);
   backup_task_add (task, "notes", _ ("Restored and verified %s from the backup of %s"),
                    backup_task_format_size (task, bytes), backup_task_format_time (task, time, "%F %R"));

@@ -4,6 +4,8 @@
 #include <glib/gi18n-lib.h>
 
 #include "backup-bus.h"
+#include "backup-databases.h"
+#include "backup-group.h"
 #include "backup-install.h"
 #include "backup-machine.h"
 #include "backup-restic.h"
@@ -14,10 +16,6 @@
 
 /* Restores the data of a whole group. The files are restored first, while the group still runs. A new volume then
  * imports them, so the present one is never written. */
-
-/* How long nothing may change while the group starts or stops */
-#define IDLE_US (10 * G_TIME_SPAN_MINUTE)
-#define POLL_US (G_USEC_PER_SEC / 2)
 
 static gboolean
 has_volume (const BackupRestore *self)
@@ -124,109 +122,152 @@ check_directories (BackupRestore *self, GVariant *present, GError **error)
   return TRUE;
 }
 
+static const char *
+get_suffix (BackupRestore *self)
+{
+  return backup_task_format (self->task, ".before-restore-%s", self->stamp);
+}
+
+/* Returns the command that restores this backup, once the group exists. */
+static const char *
+build_command (BackupRestore *self)
+{
+  GVariant *named = backup_task_get_map (self->task, self->task->input, "settings", "a{sv}");
+  const char *repository = cluster_lookup_text (named, "Repository");
+
+  return backup_task_format (
+    self->task, "cluster backup restore %s%s%s --id=%.8s", backup_task_quote (self->task, self->task->group),
+    *repository != '\0' ? " --repository=" : "", *repository != '\0' ? backup_task_quote (self->task, repository) : "",
+    cluster_lookup_text (self->backup, "id"));
+}
+
+/* Returns @dump for the instance that the group has now, or NULL if that is the database of another group. */
+static GVariant *
+adapt_dump (BackupRestore *self, GVariant *group, GVariant *dump)
+{
+  BackupTask *task = self->task;
+  const char *name = cluster_lookup_text (dump, "resource"), *instance = cluster_lookup_text (dump, "instance");
+  GVariant *resource = backup_bus_find (task, "Resource", "Name", name), *settings;
+  guint version = 0;
+
+  BACKUP_EACH_ENTRY (saved, task, self->manifest, "resources")
+  if (group == NULL && g_str_equal (cluster_lookup_text (*saved, "name"), name))
+    return dump;
+  if (group == NULL || resource == NULL
+      || !g_str_equal (backup_bus_get_path (resource, "Group"), backup_bus_get_path (group, "path")))
+    return NULL;
+  settings = backup_task_get_map (task, resource, "PrivateProperties", "a{sv}");
+  g_variant_lookup (settings, "Version", "u", &version);
+  if (*cluster_lookup_text (settings, "Instance") != '\0')
+    instance = cluster_lookup_text (settings, "Instance");
+  return backup_task_merge (task, dump,
+                            g_variant_new_parsed ("{'version': <%u>, 'instance': <%s>}", version, instance));
+}
+
+/* Other applications may use the database of another group, so a person decides about it. */
+static void
+plan_dumps (BackupRestore *self, GVariant *group)
+{
+  BackupTask *task = self->task;
+  GVariantBuilder dumps = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+
+  BACKUP_EACH_ENTRY (dump, task, self->manifest, "dumps")
+  {
+    const char *name = cluster_lookup_text (*dump, "resource"), *file = cluster_lookup_text (*dump, "file");
+    GVariant *own = adapt_dump (self, group, *dump);
+
+    if (own == NULL)
+      {
+        backup_task_add (
+          task, "warnings",
+          _ (
+            "The database “%s” belongs to another group, and is not restored. To load its dump into an empty database, run on that primary: %s"),
+          name,
+          backup_task_format (
+            task, "%s " BACKUP_CONTENTS "/%s --to=/root/dump-%.8s && runuser -u postgres -- psql </root/dump-%.8s/%s",
+            build_command (self), backup_task_quote (task, file), cluster_lookup_text (self->backup, "id"),
+            cluster_lookup_text (self->backup, "id"), backup_task_quote (task, file)));
+        continue;
+      }
+    g_variant_builder_add_value (&dumps, own);
+    backup_task_add (
+      task, "notes",
+      _ (
+        "Load the dump of “%s”, and make %s its primary. Each node keeps its present data directory under another name"),
+      name, cluster_lookup_text (backup_bus_get_local_node (task), "Name"));
+  }
+  self->dumps = backup_task_hold (task, g_variant_builder_end (&dumps));
+  self->manifest = backup_task_merge (task, self->manifest, g_variant_new_parsed ("{'dumps': %v}", self->dumps));
+}
+
 static gboolean
 plan_data (BackupRestore *self, GVariant *group, GError **error)
 {
   BackupTask *task = self->task;
   GVariant *present = group != NULL ? backup_bus_find_volume (task, group) : NULL;
-  gboolean is_restorable = group == NULL || (present != NULL) == has_volume (self), is_alone = !has_volume (self);
+  gboolean is_restorable = group == NULL || (present != NULL) == has_volume (self);
+  gboolean is_clone = strstr (cluster_lookup_text (self->manifest, "definition"), "\nClone = ") != NULL;
 
+  plan_dumps (self, group);
   BACKUP_EACH_ENTRY (data, task, self->manifest, "data")
   {
     const char *path = cluster_lookup_text (*data, "path"), *kind = cluster_lookup_text (*data, "kind");
     g_autoptr (MountEntry) mount = mount_table_find_target (path);
+    gboolean is_disk = g_str_equal (kind, "disk");
 
     if (g_str_equal (kind, "volume"))
       continue;
-    is_restorable &= mount == NULL && !g_str_equal (kind, "disk");
-    backup_task_add (task, "notes", _ ("Replace %s on %s. Its present files are kept in %s.before-restore-%s"), path,
-                     cluster_lookup_text (backup_bus_get_local_node (task), "Name"), path, self->stamp);
+    /* The return to the earlier volume only renames directories. The replicas of Redis would keep their data. */
+    is_restorable &= has_volume (self) ? mount == NULL && !is_disk : !is_clone || !g_str_equal (kind, "local");
+    if (is_disk && group == NULL)
+      backup_task_add (
+        task, "warnings",
+        _ (
+          "The disk for %s is mounted, so the old cluster must no longer use it. It gets the files if it is empty. Otherwise, run afterwards: %s"),
+        path, build_command (self));
+    else
+      backup_task_add (task, "notes", _ ("Replace %s on %s. Its present files are kept in %s%s"), path,
+                       cluster_lookup_text (backup_bus_get_local_node (task), "Name"), path, get_suffix (self));
   }
-  /* The replicas of a database would keep their data. */
-  if (!is_restorable || (is_alone && strstr (cluster_lookup_text (self->manifest, "definition"), "\nClone = ") != NULL))
+  if (!is_restorable)
     return backup_fail (
-      error, CLUSTER_ERROR_UNSUPPORTED, "%s",
+      error, CLUSTER_ERROR_UNSUPPORTED,
       _ (
-        "The cluster does not replace the data of a disk, of a replicated database, or of a group whose storage has changed. "
-        "Restore the files with --to, and put them in place"));
-  BACKUP_EACH_ENTRY (dump, task, self->manifest, "dumps")
-  backup_task_add (task, "warnings", _ ("The database “%s” is left as it is. To get its dump, restore %s with --to"),
-                   cluster_lookup_text (*dump, "resource"),
-                   backup_task_format (task, BACKUP_CONTENTS "/%s", cluster_lookup_text (*dump, "file")));
+        "The cluster does not replace the data of replicated Redis, of a disk beside a volume, or of a group whose storage has changed. "
+        "To get the files and put them in place yourself, run: %s --to=/root/restored"),
+      build_command (self));
   return !has_volume (self)
          || ((present == NULL || check_directories (self, present, error)) && plan_volume (self, present, error));
 }
 
-/* Returns whether @resource is as wanted. @percent is set while it imports. */
+/* The other nodes set their data aside, and copy this node's. */
 static gboolean
-has_arrived (BackupTask *task, GVariant *resource, const char *state, guint *percent, GError **error)
+install_dumps (BackupRestore *self, GError **error)
 {
-  BACKUP_EACH_ENTRY (health, task, resource, "Health")
+  BackupTask *task = self->task;
+  GVariant *here = backup_bus_get_local_node (task);
+
+  BACKUP_EACH_ENTRY (dump, task, self->manifest, "dumps")
   {
-    const char *key, *message;
-    GVariantIter iter;
+    GVariant *resource = backup_bus_find (task, "Resource", "Name", cluster_lookup_text (*dump, "resource"));
+    const char *data =
+      backup_task_format (task, "%s" BACKUP_CONTENTS "/%s.data", self->root, cluster_lookup_text (*dump, "file"));
 
-    g_variant_lookup (backup_task_get_map (task, *health, "figures", "a{sv}"), "import-percent", "u", percent);
-    g_variant_iter_init (&iter, backup_task_get_map (task, *health, "degradations", "a(sss)"));
-    while (g_str_equal (state, "online") && g_variant_iter_next (&iter, "(&s&s&s)", &key, &message, NULL))
-      if (g_str_equal (key, "import-failed"))
-        return backup_fail (error, CLUSTER_ERROR_FAILED, "%s", message);
+    if (resource == NULL)
+      return backup_fail (error, CLUSTER_ERROR_CONFLICT, _ ("Group “%s” has changed. Repeat the command"), task->group);
+    if (!backup_task_call (task,
+                           CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "install", data,
+                                         cluster_lookup_text (*dump, "instance"), get_suffix (self)),
+                           error)
+        || backup_bus_call (task, backup_bus_get_path (resource, "path"), "Resource", "Control",
+                            g_variant_new_parsed ("('force-promote', {'node': <%s>}, {'node': <%o>})",
+                                                  cluster_lookup_text (here, "Name"),
+                                                  backup_bus_get_path (here, "path")),
+                            error)
+             == NULL)
+      return FALSE;
   }
-  if (g_str_equal (cluster_lookup_text (resource, "State"), "failed") && g_str_equal (state, "online"))
-    return backup_fail (error, CLUSTER_ERROR_FAILED, _ ("“%s” did not come online: %s"),
-                        cluster_lookup_text (resource, "Name"), cluster_lookup_text (resource, "StateDetail"));
-  return g_str_equal (cluster_lookup_text (resource, "State"), state);
-}
-
-/* Returns the resource that the group waits for, or an empty string. Each look has its own memory. */
-static char *
-look (BackupTask *task, const char *state, guint *percent, GError **error)
-{
-  g_autoptr (BackupTask) glance =
-    backup_task_new (task->id, task->directory, g_variant_new_parsed ("{'input': <{'group': <%s>}>}", task->group));
-  GVariant *group = backup_bus_get_group (glance, FALSE, error);
-  g_autoptr (GError) cause = NULL;
-  const char *awaited = "";
-
-  for (GVariant **each = group != NULL ? backup_bus_list_resources (glance, group) : NULL;
-       each != NULL && *each != NULL && cause == NULL; each++)
-    if (!has_arrived (glance, *each, state, percent, &cause))
-      awaited = backup_task_format (glance, "%s: %s", cluster_lookup_text (*each, "Name"),
-                                    cluster_lookup_text (*each, "Reason"));
-  if (cause == NULL)
-    return group != NULL ? g_strdup (awaited) : NULL;
-  g_propagate_error (error, g_steal_pointer (&cause));
-  return NULL;
-}
-
-static gboolean
-bring (BackupTask *task, const char *state, GError **error)
-{
-  gboolean is_start = g_str_equal (state, "online");
-  GVariant *group = backup_bus_get_group (task, FALSE, error);
-  gint64 end = g_get_monotonic_time () + IDLE_US;
-  guint shown = 100;
-
-  if (group == NULL || !backup_bus_change (task, group, is_start ? "Online" : "Offline", NULL, error))
-    return FALSE;
-  for (;; g_usleep (POLL_US))
-    {
-      guint percent = 100;
-      g_autofree char *awaited = look (task, state, &percent, error);
-
-      if (awaited == NULL || *awaited == '\0' || !backup_task_check_wanted (task, error))
-        return awaited != NULL && *awaited == '\0';
-      if (percent < 100 || percent != shown)
-        end = g_get_monotonic_time () + IDLE_US;
-      if (g_get_monotonic_time () > end)
-        return backup_fail (error, CLUSTER_ERROR_TIMED_OUT, _ ("The group still waits for %s"), awaited);
-      shown = percent;
-      backup_task_show (task,
-                        !is_start       ? _ ("Stopping the group")
-                        : percent < 100 ? _ ("Copying the data")
-                                        : _ ("Starting the group"),
-                        percent < 100 ? (int) percent : -1);
-    }
+  return TRUE;
 }
 
 static GVariant *
@@ -291,12 +332,6 @@ is_ready (BackupTask *task, const char *name, gboolean if_unknown)
   return text != NULL ? record->is_ready : if_unknown;
 }
 
-static const char *
-get_suffix (BackupRestore *self)
-{
-  return backup_task_format (self->task, ".before-restore-%s", self->stamp);
-}
-
 /* After a failed import. @before is the properties of the group's earlier volume, or NULL if the group is new. */
 static void
 retreat (BackupRestore *self, GVariant *before, GError **error)
@@ -306,7 +341,7 @@ retreat (BackupRestore *self, GVariant *before, GError **error)
   GVariant *group;
 
   task->is_interrupted = FALSE;
-  if (!bring (task, "offline", &cause) || is_ready (task, get_volume_name (self), TRUE)
+  if (!backup_group_bring (task, "offline", &cause) || is_ready (task, get_volume_name (self), TRUE)
       || !backup_install_revert_data (task, self->manifest, self->root, get_suffix (self), &cause))
     g_prefix_error (error, "%s", _ ("The restore failed, and the group may be offline. "));
   else if (before == NULL && (group = backup_bus_get_group (task, FALSE, NULL)) != NULL)
@@ -315,7 +350,7 @@ retreat (BackupRestore *self, GVariant *before, GError **error)
   /* An unfinished volume would import the node's own, empty directories. */
   else if (before == NULL || !is_ready (task, cluster_lookup_text (before, "VolumeName"), FALSE))
     g_prefix_error (error, "%s", _ ("The restore failed, and the group may be offline. "));
-  else if (set_volume (task, before, &cause) && bring (task, "online", &cause))
+  else if (set_volume (task, before, &cause) && backup_group_bring (task, "online", &cause))
     g_prefix_error (error, "%s", _ ("The restore failed, and the group runs on its earlier volume again. "));
   else
     g_prefix_error (error, _ ("The restore failed, and the group has not returned to its volume “%s” (%s). "),
@@ -324,19 +359,38 @@ retreat (BackupRestore *self, GVariant *before, GError **error)
 
 /* The group's first start must be on this node, which has the files. */
 static gboolean
-start (BackupRestore *self, GError **error)
+start (BackupRestore *self, gboolean is_new, GError **error)
 {
   BackupTask *task = self->task;
   GVariant *group = backup_bus_get_group (task, FALSE, error);
   const char *here = backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode");
 
-  if (group == NULL || !backup_install_data (task, self->manifest, self->root, get_suffix (self), error))
+  if (group == NULL
+      || (!cluster_lookup_flag (group, "Clone") && !g_str_equal (backup_bus_get_path (group, "OwnerNode"), here)
+          && !backup_bus_change (task, group, "Move", g_variant_new_object_path (here), error)))
     return FALSE;
-  if (has_volume (self) ? !switch_volume (self, error)
-                        : !g_str_equal (backup_bus_get_path (group, "OwnerNode"), here)
-                            && !backup_bus_change (task, group, "Move", g_variant_new_object_path (here), error))
-    return FALSE;
-  return bring (task, "online", error);
+  return (has_volume (self) || backup_group_mount_disks (task, group, is_new, error))
+         && backup_install_data (task, self->manifest, self->root, get_suffix (self), error)
+         && install_dumps (self, error) && (!has_volume (self) || switch_volume (self, error))
+         && backup_group_bring (task, "online", error);
+}
+
+/* The group still runs meanwhile. */
+static gboolean
+fetch (BackupRestore *self, GError **error)
+{
+  BackupTask *task = self->task;
+  gboolean has_dumps =
+    g_variant_n_children (self->dumps) > 0 || *backup_task_list_texts (task, self->manifest, "mariadb") != NULL;
+
+  return backup_make_directory (self->root, error)
+         && backup_restic_restore (task, self->backup, CLUSTER_ARGV (NULL), self->root, self->bytes, FALSE, error)
+         && backup_install_map_owners (self->root, backup_task_get_map (task, self->manifest, "accounts", "a{su}"),
+                                       backup_task_hold (task, backup_machine_list_accounts ()), error)
+         && (!has_dumps
+             || (backup_write_dictionary (backup_task_format (task, "%s" BACKUP_MANIFEST, self->root), self->manifest,
+                                          error)
+                 && backup_rehearsal_load (task, FALSE, error) != NULL));
 }
 
 static gboolean
@@ -351,13 +405,10 @@ carry_out (BackupRestore *self, GVariant *group, const char *definition, GError 
                         && g_variant_n_children (backup_task_get_map (task, before, "ImportFrom", "a{ss}")) > 0);
   gboolean is_online;
 
-  if (!backup_make_directory (self->root, error)
-      || !backup_restic_restore (task, self->backup, CLUSTER_ARGV (NULL), self->root, self->bytes, FALSE, error)
-      || !backup_install_map_owners (self->root, backup_task_get_map (task, self->manifest, "accounts", "a{su}"),
-                                     backup_task_hold (task, backup_machine_list_accounts ()), error)
-      || (definition != NULL && !backup_rebuild_create (self, definition, error)))
+  if (!fetch (self, error) || (definition != NULL && !backup_rebuild_create (self, definition, error)))
     return FALSE;
-  is_online = (definition != NULL || bring (task, "offline", error)) && start (self, error);
+  is_online =
+    (definition != NULL || backup_group_bring (task, "offline", error)) && start (self, definition != NULL, error);
   /* Once the restored data may have served, it stays. */
   if (!is_online && has_volume (self) && !is_ready (task, get_volume_name (self), TRUE))
     {
@@ -368,6 +419,14 @@ carry_out (BackupRestore *self, GVariant *group, const char *definition, GError 
     set_volume (task, backup_task_hold (task, g_variant_new ("a{sv}", NULL)), NULL);
   if (is_new && backup_bus_load (task, NULL))
     backup_rebuild_complete (self);
+  if (!is_online && !has_volume (self))
+    {
+      g_autoptr (GError) cause = g_steal_pointer (error);
+
+      backup_fail (error, cause->domain == CLUSTER_ERROR ? cause->code : CLUSTER_ERROR_FAILED,
+                   _ ("%s. The group is not online. To replace its data and keep the present files, run: %s"),
+                   cause->message, build_command (self));
+    }
   return is_online;
 }
 
@@ -398,7 +457,7 @@ backup_restore_group (BackupTask *task, GError **error)
   if (group != NULL)
     backup_task_add (task, "notes",
                      _ ("Stop “%s”, and start it on the restored data. Its configuration stays as it is"), task->group);
-  if (group != NULL && !has_volume (&self)
+  if (group != NULL && !has_volume (&self) && !g_str_equal (backup_bus_get_path (group, "OwnerNode"), "/")
       && !g_str_equal (backup_bus_get_path (group, "OwnerNode"),
                        backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode")))
     return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("Group “%s” is on another node. Name that with --node"),

@@ -11,6 +11,7 @@ typedef struct
   GVariant *manifest;
   GVariant *volume;  /* of the manifest; empty if it has none */
   GVariant *second;  /* (nullable): the node for the second copy of the volume */
+  GVariant *dumps;   /* the entries of the manifest that are loaded */
   const char *stamp; /* for the names of what is kept */
   const char *root;  /* of the restored files */
   guint64 bytes;

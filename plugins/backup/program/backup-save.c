@@ -8,11 +8,31 @@
 #include "backup-bus.h"
 #include "backup-catalog.h"
 #include "backup-contents.h"
+#include "backup-databases.h"
 #include "backup-restic.h"
 #include "backup-verbs.h"
 #include "backup-view.h"
+#include "mount-table.h"
 
 /* Makes a backup, with restic or with the site's own program. */
+
+/* What is being saved. */
+typedef struct
+{
+  GVariant *manifest;
+  GVariant *view;
+  GPtrArray *paths;
+  GPtrArray *databases;
+} Source;
+
+static void
+source_clear (Source *self)
+{
+  g_clear_pointer (&self->paths, g_ptr_array_unref);
+  g_clear_pointer (&self->databases, g_ptr_array_unref);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Source, source_clear)
 
 /* A volume has one snapshot. The lock ends with the process. */
 static gboolean
@@ -21,72 +41,104 @@ take_turn (BackupTask *task, GVariant *group, GError **error)
   const char *path = backup_task_format (task, BACKUP_JOBS "/%s.lock", cluster_lookup_text (group, "Id"));
   int fd = open (path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
-  if (fd < 0)
+  backup_task_show (task, _ ("Waiting for another backup"), -1);
+  if (fd < 0 || (!task->is_interrupted && flock (fd, LOCK_EX) != 0 && !task->is_interrupted))
     return backup_fail_on_path (error, path);
-  while (flock (fd, LOCK_EX | LOCK_NB) != 0 && !task->is_interrupted)
-    {
-      backup_task_show (task, _ ("Waiting for another backup"), -1);
-      g_usleep (G_USEC_PER_SEC);
-    }
   return backup_task_check_wanted (task, error);
 }
 
-/* The dumps come first, so that the files have everything that the database refers to. */
-static GVariant *
-prepare (BackupTask *task, GVariant **manifest, GError **error)
+/* A volume can be inside another data directory. Its databases are on its snapshot. */
+static void
+find_databases (BackupTask *task, Source *source)
+{
+  BACKUP_EACH_ENTRY (data, task, source->manifest, "data")
+  if (!g_str_equal (cluster_lookup_text (*data, "kind"), "volume"))
+    backup_databases_find (task, cluster_lookup_text (*data, "path"), G_MAXINT, source->databases);
+  BACKUP_EACH_ENTRY (data, task, source->manifest, "data")
+  for (guint i = source->databases->len; i-- > 0;)
+    if (g_str_equal (cluster_lookup_text (*data, "kind"), "volume")
+        && mount_path_is_within (((BackupDatabase *) source->databases->pdata[i])->path,
+                                 cluster_lookup_text (*data, "path")))
+      g_ptr_array_remove_index (source->databases, i);
+}
+
+static gboolean
+copy_databases (BackupTask *task, Source *source, GError **error)
+{
+  GVariantBuilder dumped = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+
+  backup_task_show (task, _ ("Copying the databases"), -1);
+  BACKUP_EACH_ENTRY (dump, task, source->manifest, "dumps")
+  if (!backup_task_call (
+        task,
+        CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "dump", backup_contents_get_version (task, *dump),
+                      cluster_lookup_text (*dump, "instance"),
+                      backup_task_format (task, BACKUP_CONTENTS "/%s", cluster_lookup_text (*dump, "file"))),
+        error))
+    return FALSE;
+  find_databases (task, source);
+  if (!backup_databases_copy (task, source->databases, backup_task_format (task, "%s/copies", task->scratch),
+                              source->paths, error))
+    return FALSE;
+  for (guint i = 0; i < source->databases->len; i++)
+    {
+      const BackupDatabase *database = source->databases->pdata[i];
+
+      if (database->failure == NULL && g_str_equal (database->kind, "mariadb"))
+        g_variant_builder_add (&dumped, "s", backup_task_format (task, "%s", database->path));
+    }
+  source->manifest = backup_task_merge (task, source->manifest,
+                                        g_variant_new_parsed ("{'mariadb': %v}", g_variant_builder_end (&dumped)));
+  return TRUE;
+}
+
+/* The databases come first, so that the files have everything that a database refers to. */
+static gboolean
+prepare (BackupTask *task, Source *source, GError **error)
 {
   GVariant *group = backup_bus_get_group (task, TRUE, error);
 
-  if (group == NULL || !take_turn (task, group, error) || !backup_make_directory (task->scratch, error)
-      || (*manifest = backup_contents_survey (task, group, error)) == NULL)
-    return NULL;
-  BACKUP_EACH_ENTRY (dump, task, *manifest, "dumps")
-  {
-    guint version = 0;
-
-    g_variant_lookup (*dump, "version", "u", &version);
-    backup_task_show (task, _ ("Dumping the database"), -1);
-    if (!backup_task_call (
-          task,
-          CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "dump", backup_task_format (task, "%u", version),
-                        cluster_lookup_text (*dump, "instance"),
-                        backup_task_format (task, "%s/%s", task->scratch, cluster_lookup_text (*dump, "file"))),
-          error))
-      return NULL;
-  }
-  if (!backup_write_dictionary (backup_task_format (task, "%s/manifest", task->scratch), *manifest, error)
-      || !g_file_set_contents (backup_task_format (task, "%s/group.conf", task->scratch),
-                               cluster_lookup_text (*manifest, "definition"), -1, error))
-    return NULL;
-  return backup_view_enter (task, *manifest, error);
+  if (group == NULL || !take_turn (task, group, error)
+      || (source->manifest = backup_contents_survey (task, group, error)) == NULL)
+    return FALSE;
+  source->databases = g_ptr_array_new ();
+  source->paths = backup_contents_list_paths (task, source->manifest);
+  g_ptr_array_add (source->paths, (char *) BACKUP_CONTENTS);
+  return backup_view_open (backup_task_format (task, "%s/contents", task->scratch), error)
+         && copy_databases (task, source, error) && backup_write_dictionary (BACKUP_MANIFEST, source->manifest, error)
+         && g_file_set_contents (BACKUP_CONTENTS "/group.conf", cluster_lookup_text (source->manifest, "definition"),
+                                 -1, error)
+         && (source->view = backup_view_enter (task, source->manifest, error)) != NULL;
 }
 
 /* An invalid snapshot explains the errors that it has caused, so its message replaces theirs. */
 static gboolean
-judge (BackupTask *task, GVariant *manifest, GVariant *view, GError *cause, GError **error)
+judge (BackupTask *task, const Source *source, GError *cause, GError **error)
 {
-  if (!task->is_interrupted && !backup_view_check (task, manifest, view, error))
+  if (!task->is_interrupted && !backup_view_check (task, source->manifest, source->view, error))
     return FALSE;
   if (cause != NULL)
     g_propagate_error (error, g_error_copy (cause));
-  return cause == NULL;
+  return cause == NULL && backup_databases_check (task, source->databases, error);
 }
 
 static gboolean
 run_command (BackupTask *task, const char *const *argv, GError **error)
 {
-  GVariant *manifest, *view = prepare (task, &manifest, error);
-  g_autoptr (GPtrArray) paths = view != NULL ? backup_contents_list_paths (task, manifest) : NULL;
+  g_auto (Source) source = { 0 };
   g_auto (GStrv) environment = g_get_environ ();
   g_auto (ClusterRunResult) result = { 0 };
   g_autoptr (GError) cause = NULL;
 
-  if (view == NULL)
+  if (!prepare (task, &source, error))
     return FALSE;
-  g_ptr_array_add (paths, (char *) BACKUP_CONTENTS);
-  g_ptr_array_add (paths, NULL);
+  g_ptr_array_add (source.paths, NULL);
   environment = g_environ_setenv (environment, "CLUSTER_BACKUP_PATHS",
-                                  backup_task_keep (task, g_strjoinv ("\n", (char **) paths->pdata)), TRUE);
+                                  backup_task_keep (task, g_strjoinv ("\n", (char **) source.paths->pdata)), TRUE);
+  environment = g_environ_setenv (
+    environment, "CLUSTER_BACKUP_EXCLUDE",
+    backup_task_keep (task, g_strjoinv ("\n", (char **) backup_databases_list_journals (task, source.databases))),
+    TRUE);
   environment = g_environ_setenv (environment, "CLUSTER_GROUP", task->group, TRUE);
   environment = g_environ_setenv (environment, "HOME", "/root", TRUE);
   BACKUP_EACH_TEXT (entry, task, task->settings, "Environment")
@@ -104,7 +156,7 @@ run_command (BackupTask *task, const char *const *argv, GError **error)
       g_variant_dict_insert (task->status, "errors", "s",
                              backup_task_format (task, "%s", cause == NULL ? result.errors : ""));
     }
-  return judge (task, manifest, view, cause, error);
+  return judge (task, &source, cause, error);
 }
 
 static gboolean
@@ -186,28 +238,55 @@ prune (BackupTask *task, GVariant *backups)
       error->message, backup_task_quote (task, task->group)));
 }
 
+/* No pattern of the user may exclude a dump. */
+static void
+exclude_journals (BackupTask *task, const Source *source)
+{
+  g_autoptr (GRegex) wildcard = g_regex_new ("[][*?\\\\]", 0, 0, NULL);
+  g_autoptr (GRegex) other = g_regex_new ("\\x{fffd}", 0, 0, NULL);
+  GVariantBuilder patterns = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+
+  BACKUP_EACH_TEXT (pattern, task, task->settings, "Exclude")
+  g_variant_builder_add (&patterns, "s", *pattern);
+  if (*backup_task_list_texts (task, task->settings, "Exclude") != NULL)
+    {
+      g_variant_builder_add (&patterns, "s", "!cluster-backup.sql");
+      g_variant_builder_add (&patterns, "s", "!" BACKUP_CONTENTS);
+    }
+  for (const char **path = backup_databases_list_journals (task, source->databases); *path != NULL; path++)
+    {
+      g_autofree char *escaped =
+        g_regex_replace (wildcard, backup_task_format (task, "%s", *path), -1, 0, "\\\\\\0", 0, NULL);
+
+      /* A byte that is not UTF-8 has become a replacement character. */
+      g_variant_builder_add_value (
+        &patterns, g_variant_new_take_string (g_regex_replace_literal (other, escaped, -1, 0, "?", 0, NULL)));
+    }
+  task->settings = backup_task_merge (task, task->settings,
+                                      g_variant_new_parsed ("{'Exclude': %v}", g_variant_builder_end (&patterns)));
+}
+
 static gboolean
 save (BackupTask *task, GVariant *backups, const char **id, GError **error)
 {
   const char *series = cluster_lookup_text (task->settings, "Series");
-  GVariant *manifest, *view = NULL, *parent;
-  g_autoptr (GPtrArray) paths = NULL;
+  GVariant *parent;
+  g_auto (Source) source = { 0 };
   g_autoptr (GError) cause = NULL;
 
   if (backups != NULL && *series == '\0')
     return backup_fail (error, CLUSTER_ERROR_INVALID_STATE,
                         _ ("The backups have no name yet. Run: cluster backup set %s"),
                         backup_task_quote (task, task->group));
-  if (backups == NULL || (view = prepare (task, &manifest, error)) == NULL)
+  if (backups == NULL || !prepare (task, &source, error))
     return FALSE;
   parent = backup_task_hold (task, backup_catalog_choose (backups, series, "", G_MAXINT64, NULL));
   /* The files of another series are on another file system, where the same inode is another file. */
   if (parent != NULL && !g_str_equal (cluster_lookup_text (parent, "series"), series))
     parent = NULL;
-  paths = backup_contents_list_paths (task, manifest);
-  g_ptr_array_add (paths, (char *) BACKUP_CONTENTS);
-  backup_restic_save (task, paths, parent != NULL ? cluster_lookup_text (parent, "id") : NULL, id, &cause);
-  return judge (task, manifest, view, cause, error);
+  exclude_journals (task, &source);
+  backup_restic_save (task, source.paths, parent != NULL ? cluster_lookup_text (parent, "id") : NULL, id, &cause);
+  return judge (task, &source, cause, error);
 }
 
 gboolean

@@ -127,8 +127,8 @@ plan_backups (BackupTask *task, GVariant *group, GError **error)
 }
 
 /* It has about 120 bits, and is easy to copy to paper. */
-static const char *
-make_password (BackupTask *task, GError **error)
+const char *
+backup_setup_make_password (BackupTask *task, GError **error)
 {
   static const char letters[] = "abcdefghijkmnpqrstuvwxyz23456789";
   char *password = backup_task_keep (task, g_malloc0 (PASSWORD_LENGTH + 1));
@@ -176,7 +176,7 @@ open_repository (BackupTask *task, GVariant *before, GError **error)
       && g_str_equal (cluster_lookup_text (before, "Repository"), cluster_lookup_text (task->settings, "Repository"))
       && !g_str_equal (password, cluster_lookup_text (before, "Password")) && add_password (task, before, NULL))
     return TRUE;
-  if (is_generated && (password = make_password (task, error)) == NULL)
+  if (is_generated && (password = backup_setup_make_password (task, error)) == NULL)
     return FALSE;
   task->settings = backup_task_merge (task, task->settings, g_variant_new_parsed ("{'Password': <%s>}", password));
   if (backup_restic_run (task, CLUSTER_ARGV ("init"), &second) == NULL)

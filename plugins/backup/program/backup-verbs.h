@@ -5,8 +5,6 @@
 
 /* The verbs of a job. README.md has their input and their results. */
 
-#define BACKUP_DATABASE_PROGRAM CLUSTER_LIBEXEC_DIR "/cluster-backup-database"
-
 /* backup-save.c */
 gboolean backup_save_run (BackupTask *task, GError **error);
 gboolean backup_save_exec (BackupTask *task, GError **error);
@@ -14,6 +12,7 @@ gboolean backup_save_exec (BackupTask *task, GError **error);
 /* backup-setup.c */
 gboolean backup_setup_set (BackupTask *task, GError **error);
 gboolean backup_setup_confirm (BackupTask *task, GError **error);
+const char *backup_setup_make_password (BackupTask *task, GError **error);
 /* Gives @group a backup resource with @settings, or changes the one that it has. */
 gboolean backup_setup_store (BackupTask *task, GVariant *group, GVariant *settings, GError **error);
 
@@ -24,8 +23,11 @@ gboolean backup_files_restore (BackupTask *task, GError **error);
 
 /* backup-rehearsal.c */
 gboolean backup_rehearsal_run (BackupTask *task, GError **error);
-/* The part that runs in a process of its own, on the files in the task's scratch directory */
-gboolean backup_rehearsal_start_databases (BackupTask *task, GError **error);
+/* Makes data directories of the dumps in the task's scratch directory. With @tests, it also reads all databases there.
+ * Returns their names. */
+const char *backup_rehearsal_load (BackupTask *task, gboolean tests, GError **error);
+/* The part of that which runs in a process of its own */
+gboolean backup_rehearsal_start_databases (BackupTask *task, gboolean tests, GError **error);
 
 /* backup-restore.c */
 gboolean backup_restore_group (BackupTask *task, GError **error);

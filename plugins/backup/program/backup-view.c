@@ -151,6 +151,13 @@ backup_view_plan (BackupTask *task, GVariant *manifest, GError **error)
   return TRUE;
 }
 
+gboolean
+backup_view_open (const char *contents, GError **error)
+{
+  return backup_make_directory (BACKUP_CONTENTS, error) && backup_make_directory (contents, error)
+         && make_namespace (0, error) && bind (contents, BACKUP_CONTENTS, error);
+}
+
 GVariant *
 backup_view_enter (BackupTask *task, GVariant *manifest, GError **error)
 {
@@ -158,8 +165,7 @@ backup_view_enter (BackupTask *task, GVariant *manifest, GError **error)
 
   if (request != NULL)
     backup_task_show (task, _ ("Taking a snapshot"), -1);
-  if (!backup_make_directory (BACKUP_CONTENTS, error) || !make_namespace (0, error)
-      || !bind (task->scratch, BACKUP_CONTENTS, error) || (request != NULL && !mount_snapshot (task, request, error)))
+  if (request != NULL && !mount_snapshot (task, request, error))
     return NULL;
   return identify_data (task, manifest, error);
 }
@@ -219,8 +225,9 @@ backup_view_isolate (BackupTask *task, GVariant *manifest, const char *root, GEr
     {
       const char *path = paths->pdata[i];
 
+      /* A new cluster lacks some. */
       g_mkdir_with_parents (path, 0755);
-      if (!bind (backup_task_format (task, "%s%s", root, path), path, error))
+      if (g_file_test (path, G_FILE_TEST_EXISTS) && !bind (backup_task_format (task, "%s%s", root, path), path, error))
         return FALSE;
     }
   return TRUE;

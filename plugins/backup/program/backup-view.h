@@ -8,7 +8,9 @@
 
 /* Adds the size of the snapshot to the task's notes. It fails if the pool has no room for one. */
 gboolean backup_view_plan (BackupTask *task, GVariant *manifest, GError **error);
-/* Returns what backup_view_check() needs. The task's scratch directory appears as BACKUP_CONTENTS. */
+/* Makes the namespace, in which the directory @contents appears as BACKUP_CONTENTS. */
+gboolean backup_view_open (const char *contents, GError **error);
+/* Takes the snapshot. Returns what backup_view_check() needs. */
 GVariant *backup_view_enter (BackupTask *task, GVariant *manifest, GError **error);
 /* Whether all that was read since then was the application's data */
 gboolean backup_view_check (BackupTask *task, GVariant *manifest, GVariant *view, GError **error);

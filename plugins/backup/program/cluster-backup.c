@@ -9,7 +9,7 @@
 #include "backup-verbs.h"
 #include "backup-view.h"
 
-/* cluster-backup work|clean|start-databases JOB: does a job of the resource type "backup". */
+/* cluster-backup work|clean|load-dumps|start-databases JOB: does a job of the resource type "backup". */
 
 static BackupTask *current;
 
@@ -46,7 +46,8 @@ work (BackupTask *task, GError **error)
   };
 
   current = task;
-  sigaction (SIGINT, &(struct sigaction){ .sa_handler = on_signal, .sa_flags = SA_RESTART }, NULL);
+  /* The signal also ends the wait for a lock. */
+  sigaction (SIGINT, &(struct sigaction){ .sa_handler = on_signal }, NULL);
   for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
     if (g_str_equal (task->verb, verbs[i].verb))
       {
@@ -94,9 +95,9 @@ main (int argc, char **argv)
   order = backup_read_dictionary (path, NULL);
   unlink (path);
   task = backup_task_new (argv[2], directory, order != NULL ? order : g_variant_new ("a{sv}", NULL));
-  if (g_str_equal (argv[1], "start-databases"))
+  if (g_str_equal (argv[1], "load-dumps") || g_str_equal (argv[1], "start-databases"))
     {
-      if (!backup_rehearsal_start_databases (task, &error))
+      if (!backup_rehearsal_start_databases (task, g_str_equal (argv[1], "start-databases"), &error))
         g_printerr ("%s\n", error->message);
       return error == NULL ? EXIT_SUCCESS : EXIT_FAILURE;
     }
