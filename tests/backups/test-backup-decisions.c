@@ -5,8 +5,11 @@
 #include <stdlib.h>
 
 #include "backup-catalog.h"
+#include "backup-databases.h"
 #include "backup-definition.h"
+#include "backup-install.h"
 #include "backup-record.h"
+#include "backup-verbs.h"
 #include "cluster-lookup.h"
 #include "volume-snapshot.h"
 
@@ -181,12 +184,144 @@ START_TEST (a_snapshot_leaves_room_in_the_pool)
 }
 END_TEST
 
+static char *place;
+static const char *database_program;
+
+/* Runs @script in the test's directory, and returns its output. */
+static const char *
+shell (BackupTask *task, const char *script)
+{
+  g_autoptr (GError) error = NULL;
+  char *output = cluster_run_for_output (
+    &(ClusterRun){ .argv = CLUSTER_ARGV ("sh", "-ec", script, database_program), .directory = place }, 30000, &error);
+
+  ck_assert_msg (output != NULL, "%s", error->message);
+  return g_strchomp (backup_task_keep (task, output));
+}
+
+static void
+make_place (void)
+{
+  place = g_dir_make_tmp ("backup-XXXXXX", NULL);
+}
+
+static void
+remove_place (void)
+{
+  cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", place) }, 30000, NULL, NULL);
+  g_free (place);
+}
+
+static const struct
+{
+  const char *kind, *version, *refusal;
+} refusals[] = {
+  { "postgresql", "../../..", "PG_VERSION has no version" },
+  { "postgresql", "15", "its directory does not belong to a server's account" },
+  { "mariadb", "", "its directory does not belong to a server's account" },
+  { "load-mariadb", "", "its directory does not belong to a server's account" },
+};
+
+/* In the user namespace, the directory belongs to root. */
+START_TEST (restored_files_choose_no_program_for_root)
+{
+  g_autoptr (BackupTask) task = backup_task_new ("job", place, g_variant_new ("a{sv}", NULL));
+  const char *script = backup_task_format (
+    task, "echo %s >PG_VERSION; ! unshare -rm sh -ec 'mount -t tmpfs run /run; exec \"$@\"' - \"$0\" %s \"$PWD\" 2>&1",
+    refusals[_i].version, refusals[_i].kind);
+
+  ck_assert_str_eq (shell (task, script), refusals[_i].refusal);
+}
+END_TEST
+
+/* The owner of the target exchanges the staging directory for a link while restic runs. */
+START_TEST (restored_files_follow_no_link)
+{
+  g_autoptr (BackupTask) task = backup_task_new (
+    "job", place,
+    g_variant_new_parsed (
+      "{'input': <{'to': <%s>, 'paths': <['/page']>}>, 'settings': <{'Repository': <'/none'>, 'Password': <'x'>}>}",
+      place));
+  g_autoptr (GError) error = NULL;
+
+  g_file_set_contents_full (
+    backup_task_format (task, "%s/restic", place),
+    "#!/bin/sh -e\ncd \"${0%/*}\"\n"
+    "case $* in *--target*) ;; *) exec echo '[{\"id\":\"a1\",\"hostname\":\"w.1\",\"tags\":[\"cluster-backup\"]}]' ;; esac\n"
+    "until [ \"$1\" = --target ]; do shift; done\n"
+    "staging=$(echo .cluster-restore-*); mv $staging moved; ln -s other $staging; echo restored >\"$2/page\"\n",
+    -1, G_FILE_SET_CONTENTS_NONE, 0700, NULL);
+  shell (task, "mkdir -p other/files; echo mine >other/files/page");
+  g_setenv ("PATH", backup_task_format (task, "%s:%s", place, g_getenv ("PATH")), TRUE);
+  ck_assert_msg (backup_files_restore (task, &error), "%s", error->message);
+  ck_assert_str_eq (shell (task, "cat page other/files/page"), "restored\nmine");
+}
+END_TEST
+
+START_TEST (a_failed_restore_returns_the_local_data)
+{
+  g_autoptr (BackupTask) task = backup_task_new ("job", place, g_variant_new ("a{sv}", NULL));
+  GVariant *manifest = backup_task_hold (task, g_variant_new_parsed ("{'data': <[{'path': <%s>}, {'path': <%s>}]>}",
+                                                                     backup_task_format (task, "%s/a", place),
+                                                                     backup_task_format (task, "%s/b", place)));
+
+  shell (task,
+         "mkdir -p a a.kept b root$PWD; echo restored >a/page; echo present >a.kept/page; echo untouched >b/page");
+  ck_assert (backup_install_revert_data (task, manifest, backup_task_format (task, "%s/root", place), ".kept", NULL));
+  ck_assert_str_eq (shell (task, "cat a/page b/page; ls"), "present\nuntouched\na\nb\nroot");
+}
+END_TEST
+
+/* The names say nothing. */
+START_TEST (databases_are_recognized)
+{
+  g_autoptr (BackupTask) task =
+    backup_task_new ("job", place, g_variant_new_parsed ("{'settings': <{'Exclude': <['cache']>}>}"));
+  g_autoptr (GPtrArray) databases = g_ptr_array_new (), found = g_ptr_array_new ();
+
+  shell (
+    task,
+    "mkdir -p a/mysql b/c/global d cache; touch a/ibdata1 b/c/global/pg_control b/c/PG_VERSION d/appendonly.aof.manifest; "
+    "printf 'SQLite format 3' >e; truncate -s 4096 e f.db; cp e cache; ln -s e g");
+  backup_databases_find (task, place, G_MAXINT, databases);
+  for (guint i = 0; i < databases->len; i++)
+    {
+      const BackupDatabase *database = databases->pdata[i];
+
+      g_ptr_array_add (found,
+                       (char *) backup_task_format (task, "%s=%s", database->path + strlen (place), database->kind));
+    }
+  g_ptr_array_sort (found, cluster_compare_strings);
+  g_ptr_array_add (found, NULL);
+  ck_assert_str_eq (backup_task_keep (task, g_strjoinv (" ", (char **) found->pdata)),
+                    "/a=mariadb /b/c=postgresql /d=redis /e=sqlite");
+}
+END_TEST
+
+static TCase *
+create_file_cases (void)
+{
+  TCase *cases = tcase_create ("files");
+
+  tcase_set_timeout (cases, 60);
+  tcase_add_checked_fixture (cases, make_place, remove_place);
+  if (cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("unshare", "-rm", "true") }, 30000, NULL, NULL))
+    tcase_add_loop_test (cases, restored_files_choose_no_program_for_root, 0, G_N_ELEMENTS (refusals));
+  else
+    g_print ("Skipped restored_files_choose_no_program_for_root: it needs user namespaces\n");
+  tcase_add_test (cases, restored_files_follow_no_link);
+  tcase_add_test (cases, a_failed_restore_returns_the_local_data);
+  tcase_add_test (cases, databases_are_recognized);
+  return cases;
+}
+
 int
-main (void)
+main (int argc, char **argv)
 {
   Suite *suite = suite_create ("backup-decisions");
   TCase *cases = tcase_create ("decisions");
   SRunner *runner = srunner_create (suite);
+  g_autofree char *program = g_canonicalize_filename (argc > 1 ? argv[1] : BACKUP_DATABASE_PROGRAM, NULL);
   int failed;
 
   tcase_add_test (cases, runs_are_due_once);
@@ -197,6 +332,8 @@ main (void)
   tcase_add_test (cases, a_definition_loses_what_names_the_old_machines);
   tcase_add_test (cases, a_snapshot_leaves_room_in_the_pool);
   suite_add_tcase (suite, cases);
+  database_program = program;
+  suite_add_tcase (suite, create_file_cases ());
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);
   srunner_free (runner);
