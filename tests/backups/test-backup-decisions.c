@@ -298,6 +298,20 @@ START_TEST (databases_are_recognized)
 }
 END_TEST
 
+START_TEST (a_database_without_a_copy_must_not_change)
+{
+  g_autoptr (BackupTask) task = backup_task_new ("job", place, g_variant_new ("a{sv}", NULL));
+  g_autoptr (GPtrArray) databases = g_ptr_array_new (), saved = g_ptr_array_new ();
+
+  shell (task, "mkdir level; touch level/CURRENT level/LOCK");
+  backup_databases_find (task, place, G_MAXINT, databases);
+  ck_assert (backup_databases_copy (task, databases, backup_task_format (task, "%s/work", place), saved, NULL));
+  ck_assert (backup_databases_check (task, databases, NULL));
+  shell (task, "echo row >>level/CURRENT");
+  ck_assert (!backup_databases_check (task, databases, NULL));
+}
+END_TEST
+
 static TCase *
 create_file_cases (void)
 {
@@ -312,6 +326,7 @@ create_file_cases (void)
   tcase_add_test (cases, restored_files_follow_no_link);
   tcase_add_test (cases, a_failed_restore_returns_the_local_data);
   tcase_add_test (cases, databases_are_recognized);
+  tcase_add_test (cases, a_database_without_a_copy_must_not_change);
   return cases;
 }
 

@@ -104,7 +104,7 @@ on n1 sh -ec 'useradd --system --user-group wiki; mkdir /srv/wiki /etc/wiki; ech
     create view few as select * from pages; create procedure one () select 1; create event nightly on schedule every 1 day do select 1"
   for mode in wal journal; do runuser -u wiki -- sqlite3 "/srv/wiki/$mode[1].db" "create table numbers (n int)"; done
   runuser -u wiki -- sqlite3 "/srv/wiki/wal[1].db" "pragma journal_mode = wal"
-  systemctl stop mariadb; cp -a /var/lib/mysql /srv/idle; echo kept >/var/lib/mysql/notes; systemctl start mariadb'
+  systemctl stop mariadb; tar -C /var/lib/mysql -cSf /root/idle.tar .; echo kept >/var/lib/mysql/notes; systemctl start mariadb'
 on n1 cluster adopt wiki mariadb --address=10.77.1.101 --data=local --check=none --yes
 
 step "refusals change nothing"
@@ -141,17 +141,18 @@ says n2 7 'code 3' backup exec wiki -- sh -c 'exit 3'
 step "a rehearsal starts the database, and finds a damaged one"
 server=$(process_of_service n1 mariadb)
 says n2 0 'read its tables: /var/lib/mysql.*would take about' backup test wiki
+on n1 sh -ec 'mkdir /srv/idle; tar -C /srv/idle -xf /root/idle.tar'
 on n1 cluster resource set wiki-backup Paths=/srv/idle Exclude=/srv/idle/wiki/pages.ibd
 says n2 0 'Saved the backup' backup run wiki
 says n2 7 'does not work.*pages' backup test wiki
 within 30 is_listed 'rehearsal of a restore has failed'
 on n1 cluster resource set wiki-backup Paths= 'Exclude=*.sql'
+on n1 rm -r /srv/idle
 [ "$(process_of_service n1 mariadb)/$(rows n1)" = "$server/2" ] || wrong "the running server was touched"
 [ "$(on n1 ls /var/lib/cluster-backup)" = contents ] || wrong "scratch space remains"
 
 step "a database that has no copy must not change"
 on n1 sh -ec 'mkdir /srv/wiki/level; cd /srv/wiki/level; touch CURRENT LOCK'
-says n2 0 '' backup exec wiki -- true
 says n2 7 '/srv/wiki/level has changed while it was saved' backup exec wiki -- sh -c 'echo row >>/srv/wiki/level/CURRENT'
 on n1 rm -r /srv/wiki/level
 
