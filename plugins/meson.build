@@ -29,13 +29,13 @@ foreach name : ['backup', 'file-share', 'file-system', 'generic-application', 'g
     module_dependencies = []
     subdir(name)
     modules += shared_module(name, module_sources,
+      # A build of the module alone also needs its descriptor.
+      link_depends: fs.copyfile(name / name + '.type', install: true, install_dir: resource_type_dir),
       include_directories: [root_inc, include_directories(name)],
       dependencies: [cluster_resource_dep, module_dependencies],
       gnu_symbol_visibility: 'hidden',
       install: true,
       install_dir: resource_type_dir,
     )
-    configure_file(input: name / name + '.type', output: name + '.type', copy: true,
-      install: true, install_dir: resource_type_dir)
   endif
 endforeach

@@ -1,3 +1,2 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-configure_file(input: 'pacemakerd', output: 'pacemakerd', copy: true,
-  install_dir: libexecdir / 'ocf-compat' / 'node-name', install_mode: 'rwxr-xr-x')
+fs.copyfile('pacemakerd', install: true, install_dir: libexecdir / 'ocf-compat' / 'node-name', install_mode: 'rwxr-xr-x')
