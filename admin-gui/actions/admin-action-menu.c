@@ -90,24 +90,34 @@ fill_cluster_menu (GMenu *cluster)
   append_actions (append_submenu (cluster, _("A_dvanced Actions")), ADMIN_MENU_ADVANCED);
 }
 
-/* `win.more` makes the submenu insensitive while it is empty. GTK 4.8 crashes if an action hides a submenu. */
-static void
-append_more (GMenu      *menu,
-             const char *label)
+/* The action @name makes the submenu insensitive while it is empty. GTK 4.8 crashes if an action hides a submenu. */
+static GMenu *
+append_optional (GMenu      *menu,
+                 const char *label,
+                 const char *name)
 {
-  g_autoptr(GMenu) more = g_menu_new ();
-  g_autoptr(GMenuItem) item = g_menu_item_new_submenu (label, G_MENU_MODEL (more));
+  g_autoptr(GMenu) submenu = g_menu_new ();
+  g_autoptr(GMenuItem) item = g_menu_item_new_submenu (label, G_MENU_MODEL (submenu));
+
+  g_menu_item_set_detailed_action (item, name);
+  g_menu_append_item (menu, item);
+  return submenu;
+}
+
+static void
+fill_more_menu (GMenu *more)
+{
+  GMenu *data;
 
   append_actions (more, ADMIN_MENU_MORE);
-  append (more, _("Back_ups…"), "backups", NULL);
-  append (more, _("Add to Volum_e…"), "add-to-volume", NULL);
-  append (more, _("Grow _Volume…"), "grow-volume", NULL);
-  append (more, _("Replace _Copy…"), "replace-copy", NULL);
+  data = append_optional (more, _("Back_ups and Volume"), "win.data");
+  append (data, _("Back_ups…"), "backups", NULL);
+  append (data, _("Add to Volum_e…"), "add-to-volume", NULL);
+  append (data, _("Grow _Volume…"), "grow-volume", NULL);
+  append (data, _("Replace _Copy…"), "replace-copy", NULL);
   append (more, _("H_and Back…"), "hand-back", NULL);
   append (more, _("Compare _Nodes"), "diff", NULL);
   append (more, _("E_xplain"), "explain", NULL);
-  g_menu_item_set_detailed_action (item, "win.more");
-  g_menu_append_item (menu, item);
 }
 
 /**
@@ -123,7 +133,7 @@ admin_action_menu_new (gboolean is_for_objects)
   g_autoptr(GMenu) last = g_menu_new ();
 
   append_actions (menu, ADMIN_MENU_MAIN);
-  append_more (last, _("Mor_e Actions"));
+  fill_more_menu (append_optional (last, _("Mor_e Actions"), "win.more"));
   append (last, _("Propert_ies"), "properties", NULL);
   if (!is_for_objects)
     fill_cluster_menu (append_submenu (last, _("Whole _Cluster")));

@@ -77,8 +77,9 @@ admin_adoption_actions_add (AdminContext *context)
 {
   g_autoptr (GSimpleAction) adopt = g_simple_action_new ("adopt", NULL);
   g_autoptr (GSimpleAction) add = g_simple_action_new ("add-directory", G_VARIANT_TYPE_STRING);
-  g_autoptr (GSimpleAction) backups = g_simple_action_new ("backups", NULL);
+  g_autoptr (GSimpleAction) backups = g_simple_action_new ("backups", NULL), data = g_simple_action_new ("data", NULL);
 
+  admin_context_add_action (context, data);
   g_signal_connect_object (backups, "activate", G_CALLBACK (backups_cb), context, G_CONNECT_SWAPPED);
   admin_context_add_action (context, backups);
   g_signal_connect_object (add, "activate", G_CALLBACK (add_directory_cb), context, 0);
@@ -104,6 +105,9 @@ admin_adoption_actions_update (GActionMap *window, GListModel *selection, Cluste
   g_simple_action_set_enabled (G_SIMPLE_ACTION (g_action_map_lookup_action (window, "backups")),
                                can_change && admin_backup_find_type (client) != NULL
                                  && find_target (selection, ADMIN_UPKEEP_HAND_BACK) != NULL);
+  /* The submenu has an entry for each group and each resource. */
+  g_simple_action_set_enabled (G_SIMPLE_ACTION (g_action_map_lookup_action (window, "data")),
+                               can_change && find_target (selection, ADMIN_UPKEEP_ADD) != NULL);
   for (AdminUpkeep i = 0; i < ADMIN_N_UPKEEPS; i++)
     g_simple_action_set_enabled (G_SIMPLE_ACTION (g_action_map_lookup_action (window, upkeep_names[i])),
                                  can_change && find_target (selection, i) != NULL);

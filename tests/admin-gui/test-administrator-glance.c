@@ -266,9 +266,14 @@ count_entries (GMenuModel *menu, AdminWindow *window)
 }
 
 static gboolean
-is_enabled_offline (gpointer window)
+has_most_actions (gpointer window)
 {
-  return g_action_group_get_action_enabled (window, "take-offline");
+  static const char *const names[] = { "take-offline", "backups", "grow-volume", "data", "undepend", "drill" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    if (!g_action_group_get_action_enabled (window, names[i]))
+      return FALSE;
+  return TRUE;
 }
 
 START_TEST (test_menus_are_short)
@@ -281,9 +286,15 @@ START_TEST (test_menus_are_short)
   window_fixture_set (NODE, "org.cluster.Node", "{'FenceLevels': <[['power']]>}");
   window_fixture_set (RESOURCE, "org.cluster.Resource",
                       "{'State': <'online'>, 'Checkpoints': <['/etc/a']>, 'Failures': <{'count': <uint32 1>}>}");
-  window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'partial'>}");
+  window_fixture_add ("/org/cluster/resource_type/backup", "org.cluster.ResourceType", "{'Name': <'backup'>}");
+  window_fixture_add ("/org/cluster/resource_type/volume", "org.cluster.ResourceType",
+                      "{'Name': <'volume'>, 'Properties': <[{'name': <'VolumeName'>}, {'name': <'Directories'>}]>}");
+  window_fixture_set (RESOURCE, "org.cluster.Resource", "{'Type': <'volume'>, 'Packages': <['a']>}");
+  window_fixture_set (GROUP, "org.cluster.Group",
+                      "{'State': <'partial'>, 'Resources': <[@o '" RESOURCE
+                      "']>, 'DependsOn': <{@o '/a': 'anywhere'}>}");
   window_fixture_show (window, GROUP);
-  fixture_wait (is_enabled_offline, window);
+  fixture_wait (has_most_actions, window);
   for (guint i = 0; i < G_N_ELEMENTS (places); i++)
     {
       window_fixture_show (window, places[i]);

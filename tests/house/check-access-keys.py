@@ -38,7 +38,7 @@ def read_others(root):
     """What is in the menus whatever is selected."""
     text = (root / "admin-gui/actions/admin-action-menu.c").read_text()
     for menu, label in re.findall(rf"append\w* \((\w+), _ ?\({TEXT}\)", text):
-        yield menu.upper() if menu in ("cluster", "configuration", "more", "quorum") else "MAIN", Entry(label, label, "", set(SCOPES))
+        yield menu.upper() if menu in ("cluster", "configuration", "data", "more", "quorum") else "MAIN", Entry(label, label, "", set(SCOPES))
 
 
 def read_catalogue(path):
@@ -74,7 +74,7 @@ def main():
     menus = {}
     for menu, entry in [*read_actions(root), *read_others(root)]:
         menus.setdefault(menu, []).append(entry)
-    if "" in {entry.label for entries in menus.values() for entry in entries} or len(menus) != 6:
+    if "" in {entry.label for entries in menus.values() for entry in entries} or len(menus) != 7:
         print("the menus are not read as they are written: this test must be changed, too")
         return 1
     problems = {f"{path.name}: {twin}" for path in [pathlib.Path("English"), *sorted((root / "po").glob("*.po"))]
