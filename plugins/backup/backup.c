@@ -13,6 +13,7 @@
 #include "cluster-lookup.h"
 #include "cluster-resource-health.h"
 #include "cluster-review.h"
+#include "cluster-run.h"
 
 /* The resource type "backup". It never fails and is never an obstacle, so it moves no group. */
 
@@ -86,8 +87,10 @@ start_job (ClusterResource *resource, const char *verb, GVariant *input, GVarian
 {
   static const char *const verbs[] = { "set", "confirm", "list", "files", "restore", "exec", NULL };
   g_autofree char *job = backup_job_new_id ();
+  /* Only the schedule starts a real run, because it records it. */
+  gboolean plans_run = cluster_lookup_flag (input, "plan") && g_strv_contains (CLUSTER_ARGV ("run", "test"), verb);
 
-  if (!g_strv_contains (verbs, verb))
+  if (!g_strv_contains (verbs, verb) && !plans_run)
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   return reply_with_job (
     backup_job_start (job, backup_schedule_build_order (resource, verb, input), error) ? job : NULL, FALSE, output);
@@ -100,7 +103,7 @@ control_resource (ClusterResource *resource, const char *verb, GVariant *input, 
     return cluster_hand_back_add (output, "warnings", "%s",
                                   _ ("No further backups are made. The repository stays as it is"));
   for (guint kind = 0; kind < BACKUP_N_KINDS; kind++)
-    if (g_str_equal (verb, backup_kind_get_verb (kind)))
+    if (g_str_equal (verb, backup_kind_get_verb (kind)) && !cluster_lookup_flag (input, "plan"))
       {
         gboolean is_busy = FALSE;
         g_autofree char *job = backup_schedule_run (cluster_resource_get_instance (resource), kind, &is_busy, error);

@@ -104,6 +104,12 @@ backup_rehearsal_run (BackupTask *task, GError **error)
   g_auto (GStrv) databases = NULL;
   guint64 bytes;
 
+  if (backup != NULL && task->is_plan)
+    {
+      backup_task_add (task, "notes", _ ("Restore the backup %.8s into %s, and verify it"),
+                       cluster_lookup_text (backup, "id"), BACKUP_SCRATCH);
+      return backup_restic_check_room (task, backup, BACKUP_SCRATCH, &bytes, error);
+    }
   if (backup != NULL && backup_make_directory (task->scratch, error)
       && backup_restic_check_room (task, backup, BACKUP_SCRATCH, &bytes, error)
       && backup_restic_restore (task, backup, CLUSTER_ARGV (NULL), task->scratch, bytes, TRUE, error))

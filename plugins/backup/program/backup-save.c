@@ -323,3 +323,22 @@ backup_save_exec (BackupTask *task, GError **error)
     return backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s", _ ("Name a command"));
   return run_command (task, argv, error);
 }
+
+gboolean
+backup_save_plan (BackupTask *task, GError **error)
+{
+  gboolean is_exec = g_str_equal (task->verb, "exec");
+  GVariant *group = backup_bus_get_group (task, TRUE, error), *manifest;
+
+  if (group == NULL || (manifest = backup_contents_survey (task, group, error)) == NULL)
+    return FALSE;
+  if (!is_exec && cluster_lookup_flag (task->settings, "External"))
+    return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, "%s", _ ("Another tool makes the backups of this group"));
+  backup_contents_describe (task, manifest);
+  if (is_exec || *cluster_lookup_text (task->settings, "Command") != '\0')
+    backup_task_add (task, "notes", _ ("Run your command as root on %s"),
+                     cluster_lookup_text (backup_bus_get_local_node (task), "Name"));
+  else
+    backup_task_add (task, "notes", _ ("Keep these backups: %s"), cluster_lookup_text (task->settings, "Keep"));
+  return backup_view_plan (task, manifest, error);
+}

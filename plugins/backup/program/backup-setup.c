@@ -322,7 +322,8 @@ backup_setup_confirm (BackupTask *task, GError **error)
   if (group != NULL && resource == NULL)
     return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("Group “%s” has no backups"), task->group);
   return resource != NULL && backup_restic_run (task, CLUSTER_ARGV ("cat", "config", "--no-lock"), error) != NULL
-         && backup_bus_change (task, resource, "SetPrivateProperties",
-                               g_variant_new_parsed ("{'PasswordIsKept': <true>}"), error)
+         && (task->is_plan
+             || backup_bus_change (task, resource, "SetPrivateProperties",
+                                   g_variant_new_parsed ("{'PasswordIsKept': <true>}"), error))
          && backup_task_succeed (task, "%s", _ ("That password opens the repository."));
 }

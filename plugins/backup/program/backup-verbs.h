@@ -8,6 +8,7 @@
 /* backup-save.c */
 gboolean backup_save_run (BackupTask *task, GError **error);
 gboolean backup_save_exec (BackupTask *task, GError **error);
+gboolean backup_save_plan (BackupTask *task, GError **error);
 
 /* backup-setup.c */
 gboolean backup_setup_set (BackupTask *task, GError **error);

@@ -48,6 +48,8 @@ work (BackupTask *task, GError **error)
   current = task;
   /* The signal also ends the wait for a lock. */
   sigaction (SIGINT, &(struct sigaction){ .sa_handler = on_signal }, NULL);
+  if (task->is_plan && g_strv_contains (CLUSTER_ARGV ("run", "exec"), task->verb))
+    return backup_save_plan (task, error);
   for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
     if (g_str_equal (task->verb, verbs[i].verb))
       {
