@@ -6,15 +6,13 @@
 #include "admin-backup-job.h"
 #include "admin-backup.h"
 #include "admin-procedure.h"
+#include "cluster-backup-client.h"
 #include "cluster-lookup.h"
 
 /* Starts a job of the backups of a group on the group's node, and follows it. The signal "reported" has each status,
  * an a{sv}. The last one has `done`, also if a call has failed. The job goes on if this object is released. */
 
-#define TIMEOUT_MS 120000
 #define PAUSE_MS 200
-/* The job continues while the cluster service restarts, so a failed `follow` is repeated for a while. */
-#define PATIENCE_US (60 * G_TIME_SPAN_SECOND)
 
 struct _AdminBackupJob
 {
@@ -23,24 +21,15 @@ struct _AdminBackupJob
   AdminConnection *connection;
   ClusterObject *node;
   char *resource_path; /* (nullable) */
-  const char *verb;
-  GVariant *input;
-  GVariant *ticket; /* (nullable): the reply to @verb */
+  ClusterBackupJob calls;
   GCancellable *following;
   guint pause_id;
-  gint64 heard_us;
   gboolean must_cancel;
 };
 
 G_DEFINE_FINAL_TYPE (AdminBackupJob, admin_backup_job, G_TYPE_OBJECT)
 
 static void send_next (gpointer user_data);
-
-static void
-fail (AdminBackupJob *self, const char *message)
-{
-  g_signal_emit_by_name (self, "reported", g_variant_new_parsed ("{'done': <true>, 'error': <%s>}", message));
-}
 
 static void
 replied_cb (GObject *source, GAsyncResult *result, gpointer user_data)
@@ -53,29 +42,16 @@ replied_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED)) /* @user_data has been freed */
     return;
   self = g_object_ref (user_data);
-  if (reply != NULL)
-    self->heard_us = g_get_monotonic_time ();
-  if (reply == NULL && (self->ticket == NULL || g_get_monotonic_time () > self->heard_us + PATIENCE_US))
-    fail (self, error->message);
-  else if (self->ticket == NULL)
-    {
-      self->ticket = g_variant_ref (reply);
-      send_next (self);
-    }
-  else if (reply == NULL || !cluster_lookup_flag (reply, "done"))
+  if (!cluster_backup_job_has_ended (&self->calls, reply, error))
     {
       self->pause_id = g_timeout_add_once (PAUSE_MS, send_next, self);
-      if (reply != NULL)
+      if (reply != NULL && !cluster_lookup_flag (reply, "done"))
         g_signal_emit_by_name (self, "reported", reply);
     }
-  else if (cluster_lookup_flag (self->ticket, "busy") && !self->must_cancel)
-    {
-      /* That was an earlier job, which lacks the latest changes. */
-      g_clear_pointer (&self->ticket, g_variant_unref);
-      send_next (self);
-    }
   else
-    g_signal_emit_by_name (self, "reported", reply);
+    g_signal_emit_by_name (self, "reported",
+                           reply != NULL ? reply
+                                         : g_variant_new_parsed ("{'done': <true>, 'error': <%s>}", error->message));
 }
 
 static void
@@ -85,27 +61,24 @@ send_next (gpointer user_data)
   g_autoptr (AdminProcedure) procedure = admin_procedure_new (admin_connection_get_live_client (self->connection));
   ClusterClient *client = admin_procedure_get_client (procedure);
   ClusterObject *callee = admin_backup_find_type (client);
-  const char *verb = self->ticket == NULL ? self->verb : self->must_cancel ? "cancel" : "follow";
+  GVariant *ticket = self->calls.ticket;
 
   self->pause_id = 0;
-  /* The earlier job is not ours to cancel. */
-  if (self->ticket != NULL && self->must_cancel && cluster_lookup_flag (self->ticket, "busy"))
+  /* Our job has not begun, and an earlier one is not ours to cancel. */
+  if (self->must_cancel && (ticket == NULL || cluster_lookup_flag (ticket, "busy")))
     {
       g_signal_emit_by_name (self, "reported", g_variant_new_parsed ("{'done': <true>}"));
       return;
     }
-  if (self->ticket != NULL)
-    self->must_cancel = FALSE;
-  else if (client != NULL && self->resource_path != NULL)
+  if (ticket == NULL && client != NULL && self->resource_path != NULL)
     callee = cluster_client_get_object (client, self->resource_path);
   if (callee == NULL)
     admin_procedure_refuse (procedure, "%s", _ ("The item no longer exists."));
   else
-    admin_procedure_add (procedure, callee, "Control",
-                         g_variant_new_parsed ("(%s, %@a{sv}, {'node': <%o>, 'timeout-ms': <%u>})", verb,
-                                               self->ticket != NULL ? self->ticket : self->input,
-                                               cluster_object_get_path (self->node), TIMEOUT_MS),
-                         0);
+    admin_procedure_add (
+      procedure, callee, "Control",
+      cluster_backup_job_build_call (&self->calls, cluster_object_get_path (self->node), self->must_cancel), 0);
+  self->must_cancel &= callee == NULL;
   admin_procedure_run_async (procedure, self->following, replied_cb, self);
 }
 
@@ -120,8 +93,7 @@ admin_backup_job_finalize (GObject *object)
   g_object_unref (self->connection);
   g_object_unref (self->node);
   g_free (self->resource_path);
-  g_variant_unref (self->input);
-  g_clear_pointer (&self->ticket, g_variant_unref);
+  cluster_backup_job_clear (&self->calls);
   G_OBJECT_CLASS (admin_backup_job_parent_class)->finalize (object);
 }
 
@@ -139,24 +111,24 @@ admin_backup_job_init (AdminBackupJob *self)
   self->following = g_cancellable_new ();
 }
 
-/* @verb is static. @input is an a{sv}, and is consumed if it is floating. */
+/* @verb is static. @input is an a{sv}. */
 AdminBackupJob *
 admin_backup_job_start (AdminConnection *connection, ClusterObject *group, const char *verb, GVariant *input)
 {
   AdminBackupJob *self = g_object_new (ADMIN_TYPE_BACKUP_JOB, NULL);
   ClusterObject *resource = admin_backup_find_resource (group);
   ClusterNode *node = cluster_group_get_owner (CLUSTER_GROUP (group));
-  g_autoptr (GVariant) given = g_variant_ref_sink (input);
-  g_auto (GVariantDict) whole = G_VARIANT_DICT_INIT (given);
+  g_auto (GVariantDict) entries = G_VARIANT_DICT_INIT (input);
+  g_autoptr (GVariant) whole = NULL;
 
   if (node == NULL)
     node = cluster_cluster_get_local_node (cluster_client_get_cluster (cluster_object_get_client (group)));
-  g_variant_dict_insert (&whole, "group", "s", cluster_object_get_name (group));
+  g_variant_dict_insert (&entries, "group", "s", cluster_object_get_name (group));
+  whole = g_variant_ref_sink (g_variant_dict_end (&entries));
   self->connection = g_object_ref (connection);
   self->node = g_object_ref (CLUSTER_OBJECT (node));
   self->resource_path = resource != NULL ? g_strdup (cluster_object_get_path (resource)) : NULL;
-  self->verb = verb;
-  self->input = g_variant_ref_sink (g_variant_dict_end (&whole));
+  cluster_backup_job_init (&self->calls, verb, whole);
   send_next (self);
   return self;
 }

@@ -11,6 +11,7 @@
 #include "admin-outlook.h"
 #include "admin-volume-change.h"
 #include "cluster-adoption-text.h"
+#include "cluster-backup-client.h"
 #include "cluster-lookup.h"
 #include "cluster-translate.h"
 
@@ -25,6 +26,7 @@ struct _AdminBackupWindow
   AdminBackupJob *job; /* (nullable) */
   const char *verb;    /* of the last job */
   GVariant *input;     /* (nullable): of the last job */
+  GVariant *plan;      /* (nullable): the last one that was shown */
   GPtrArray *ids;      /* of the backups in @names; the first is empty */
 
   GtkWidget *groups, *state, *run, *test, *confirmation, *confirm, *set, *restoring, *restore_files;
@@ -79,7 +81,7 @@ static void
 update (AdminBackupWindow *self)
 {
   ClusterObject *group = find_group (self), *resource = find_resource (self);
-  g_autoptr (AdminRemark) remark = group != NULL ? admin_backup_describe (group) : NULL;
+  g_autoptr (AdminRemark) remark = group != NULL ? admin_backup_describe (group, TRUE) : NULL;
   g_autofree char *repository = dup_setting (self, "Repository"), *command = dup_setting (self, "Command");
   gboolean saves = !has_flag (self, "External") && (*repository != '\0' || *command != '\0');
   gboolean has_restic = saves && *command == '\0', is_external;
@@ -106,22 +108,11 @@ update (AdminBackupWindow *self)
   gtk_widget_set_sensitive (self->restore_files, *get_text (self->directory) != '\0');
 }
 
-/* Returns the texts and lists of @status that @keys name, translated. */
 static char *
 join_lines (GVariant *status, const char *const *keys)
 {
-  g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) lines = cluster_backup_list_texts (status, keys);
 
-  for (; *keys != NULL; keys++)
-    {
-      g_autofree const char **list = NULL;
-
-      if (*cluster_lookup_text (status, *keys) != '\0')
-        g_ptr_array_add (lines, cluster_translate_text (cluster_lookup_text (status, *keys)));
-      g_variant_lookup (status, *keys, "^a&s", &list);
-      for (guint i = 0; list != NULL && list[i] != NULL; i++)
-        g_ptr_array_add (lines, cluster_translate_text (list[i]));
-    }
   return admin_outlook_join (lines);
 }
 
@@ -140,24 +131,32 @@ agreed_cb (AdminBackupWindow *self)
 }
 
 static void
+append_lines (GtkWidget *box, GVariant *plan, const char *key, const char *style)
+{
+  g_autofree char *text = join_lines (plan, (const char *[]){ key, NULL });
+
+  gtk_box_append (GTK_BOX (box), g_object_new (GTK_TYPE_LABEL, "label", text, "visible", *text != '\0', "wrap", TRUE,
+                                               "wrap-mode", PANGO_WRAP_WORD_CHAR, "xalign", 0.0, "css-classes",
+                                               (const char *[]){ style, NULL }, NULL));
+}
+
+static void
 ask (AdminBackupWindow *self, GVariant *plan)
 {
-  g_autofree char *text = join_lines (plan, (const char *[]){ "notes", "warnings", NULL });
-  g_autoptr (GVariant) backup = g_variant_lookup_value (plan, "backup", G_VARIANT_TYPE_VARDICT);
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12);
   g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (self->input);
   gboolean is_restore = g_str_equal (self->verb, "restore");
   gboolean replaces = is_restore && *cluster_lookup_text (self->input, "to") == '\0';
   AdwMessageDialog *dialog = ADW_MESSAGE_DIALOG (adw_message_dialog_new (
     GTK_WINDOW (self), replaces ? _ ("Replace the Data of the Group?") : _ ("Carry out this plan?"), NULL));
-  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "label", text, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR,
-                                   "xalign", 0.0, "yalign", 0.0, NULL);
-  GtkWidget *scroller = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", label, "hscrollbar-policy", GTK_POLICY_NEVER,
+  GtkWidget *scroller = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", box, "hscrollbar-policy", GTK_POLICY_NEVER,
                                       "width-request", 440, "min-content-height", 240, NULL);
 
-  g_variant_dict_remove (&input, "plan");
-  /* A backup that was made since the plan must not take its place. */
-  if (backup != NULL)
-    g_variant_dict_insert (&input, "id", "s", cluster_lookup_text (backup, "id"));
+  append_lines (box, plan, "warnings", "warning");
+  append_lines (box, plan, "notes", "body");
+  g_clear_pointer (&self->plan, g_variant_unref);
+  self->plan = g_variant_ref (plan);
+  cluster_backup_accept_plan (&input, plan);
   g_variant_unref (self->input);
   self->input = g_variant_ref_sink (g_variant_dict_end (&input));
   admin_accessible_set_name (scroller, _ ("Plan"));
@@ -198,7 +197,12 @@ offer_backups (AdminBackupWindow *self, GPtrArray *backups)
 static void
 finish (AdminBackupWindow *self, GVariant *status)
 {
-  g_autofree char *text = join_lines (status, (const char *[]){ "error", "message", "warning", "warnings", NULL });
+  gboolean is_set = g_str_equal (self->verb, "set");
+  g_autoptr (GVariant) news =
+    is_set && self->plan != NULL ? cluster_backup_drop_plan (status, self->plan) : g_variant_ref (status);
+  /* The message of `set` names the command that confirms the password, for which the window has a field. */
+  g_autofree char *text =
+    join_lines (news, (const char *[]){ "error", is_set ? "" : "message", "warning", "warnings", NULL });
   g_autoptr (GPtrArray) backups = cluster_adoption_get_list (status, "backups");
   gboolean has_failed = *cluster_lookup_text (status, "error") != '\0';
 
@@ -221,11 +225,13 @@ finish (AdminBackupWindow *self, GVariant *status)
     }
   else
     {
-      show_result (self, text, FALSE);
+      show_result (self, is_set && *text == '\0' ? _ ("The backups are set up.") : text, FALSE);
       gtk_editable_set_text (GTK_EDITABLE (self->password), "");
       gtk_editable_set_text (GTK_EDITABLE (self->copy), "");
-      if (g_str_equal (self->verb, "set"))
+      if (is_set)
         offer_backups (self, NULL);
+      else if (g_str_equal (self->verb, "confirm"))
+        gtk_widget_set_visible (self->secret, FALSE);
     }
 }
 
@@ -386,6 +392,7 @@ admin_backup_window_dispose (GObject *object)
   g_clear_object (&self->connection);
   g_clear_pointer (&self->group_path, g_free);
   g_clear_pointer (&self->input, g_variant_unref);
+  g_clear_pointer (&self->plan, g_variant_unref);
   g_clear_pointer (&self->ids, g_ptr_array_unref);
   G_OBJECT_CLASS (admin_backup_window_parent_class)->dispose (object);
 }

@@ -7,6 +7,6 @@ G_BEGIN_DECLS
 
 ClusterObject *admin_backup_find_type (ClusterClient *client);
 ClusterObject *admin_backup_find_resource (ClusterObject *group);
-AdminRemark *admin_backup_describe (ClusterObject *group);
+AdminRemark *admin_backup_describe (ClusterObject *group, gboolean with_cause);
 
 G_END_DECLS

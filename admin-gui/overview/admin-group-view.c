@@ -11,6 +11,7 @@
 #include "admin-health.h"
 #include "admin-outages.h"
 #include "admin-remark-list.h"
+#include "admin-standing.h"
 
 #define PART_EMS 22
 #define VIEW "org.cluster.view"
@@ -189,10 +190,14 @@ list_availability (AdminGroupView *self, ClusterObject *main_group)
 static GPtrArray *
 list_data (ClusterObject *main_group)
 {
+  ClusterClient *client = cluster_object_get_client (main_group);
   GPtrArray *rows = admin_group_summary_of_data (main_group);
 
-  if (admin_backup_find_type (cluster_object_get_client (main_group)) != NULL)
-    g_ptr_array_add (rows, admin_backup_describe (main_group));
+  if (admin_backup_find_type (client) == NULL)
+    return rows;
+  g_ptr_array_add (rows, admin_backup_describe (main_group, FALSE));
+  if (admin_standing_can_change (client) && cluster_client_get_record_time (client) == 0)
+    admin_remark_set_remedy (rows->pdata[rows->len - 1], "backups", NULL);
   return rows;
 }
 

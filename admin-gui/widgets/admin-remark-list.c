@@ -8,13 +8,20 @@
 #include "admin-remark-list.h"
 #include "admin-remark.h"
 
-/* Remarks below each other; a row leads to the object it is about. */
+/* Remarks below each other; a row leads to the object it is about, or calls its remedy on the selection. */
 
 static void
 activated_cb (AdwActionRow *row,
               AdminRemark  *remark)
 {
-  admin_page_show_object (GTK_WIDGET (row), admin_remark_get_object (remark));
+  ClusterObject *target;
+  const char *remedy = admin_remark_get_remedy (remark, &target);
+  g_autofree char *action = g_strconcat ("win.", remedy, NULL);
+
+  if (remedy != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (row), action, NULL);
+  else
+    admin_page_show_object (GTK_WIDGET (row), admin_remark_get_object (remark));
 }
 
 static GtkWidget *
@@ -22,6 +29,7 @@ create_row_cb (gpointer item,
                gpointer user_data)
 {
   AdminRemark *remark = item;
+  ClusterObject *target;
   const AdminState *state = admin_remark_get_state (remark);
   GtkWidget *row = adw_action_row_new (), *image = gtk_image_new_from_icon_name (state->icon_name);
   g_autofree char *spoken = g_strjoin (", ", admin_state_get_word (state), admin_remark_get_title (remark), admin_remark_get_text (remark), NULL);
@@ -35,7 +43,7 @@ create_row_cb (gpointer item,
   adw_action_row_add_prefix (ADW_ACTION_ROW (row), image);
   admin_accessible_set_name (row, spoken);
   /* What is said of the cluster itself is on its page. */
-  if (!CLUSTER_IS_CLUSTER (admin_remark_get_object (remark)))
+  if (!CLUSTER_IS_CLUSTER (admin_remark_get_object (remark)) || admin_remark_get_remedy (remark, &target) != NULL)
     {
       gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), TRUE);
       adw_action_row_add_suffix (ADW_ACTION_ROW (row), gtk_image_new_from_icon_name ("admin-forward-symbolic"));

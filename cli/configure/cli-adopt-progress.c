@@ -67,7 +67,7 @@ describe (CliContext *context, const char *group, int *percent)
 void
 cli_adopt_show_progress (CliContext *context, const char *activity, int percent, char **shown)
 {
-  g_autofree char *bar = g_strnfill (CLAMP (percent, 0, 100) * BAR_WIDTH / 100, '#'), *line = NULL;
+  g_autofree char *bar = g_strnfill (CLAMP (percent, 0, 100) * BAR_WIDTH / 100, '#'), *line = NULL, *cut = NULL;
 
   if (activity == NULL || percent < 0 || percent >= 100)
     line = g_strdup (activity);
@@ -77,8 +77,10 @@ cli_adopt_show_progress (CliContext *context, const char *activity, int percent,
     line = g_strdup_printf ("%s: %d%%", activity, percent / 10 * 10);
   if (cli_context_is_json (context) || g_strcmp0 (line, *shown) == 0)
     return;
+  /* A line that wraps could not be replaced. */
+  cut = cli_terminal_cut (&context->err, line != NULL ? line : "", MAX (cli_terminal_get_width (&context->err) - 1, 1));
   if (context->err.is_terminal)
-    (void) fprintf (context->err.file, "\r\033[K%s", line != NULL ? line : "");
+    (void) fprintf (context->err.file, "\r\033[K%s", cut);
   else if (line != NULL)
     (void) fprintf (context->err.file, "%s\n", line);
   (void) fflush (context->err.file);

@@ -6,8 +6,6 @@
 
 G_BEGIN_DECLS
 
-#define CLI_BACKUP_TYPE "backup"
-
 /* Returns the backup resource of @group, or NULL. */
 const CliObject *cli_backup_find_resource (CliModel *model, const CliObject *group);
 /* Starts the job @verb, and returns its last status, which may have an error. It goes to the backup resource of

@@ -8,6 +8,7 @@
 #include "cli-backup-list.h"
 #include "cli-json.h"
 #include "cli-table.h"
+#include "cluster-backup-client.h"
 #include "cluster-lookup.h"
 
 static char *
@@ -48,22 +49,6 @@ add_file (CliContext *context, CliTable *table, GVariant *file)
     CLI_COLOUR_NONE);
 }
 
-static const char *
-get_state (GVariant *figures)
-{
-  static const char *const flags[][2] = { { "backup-external", "external" },
-                                          { "backup-failed", "failed" },
-                                          { "backup-overdue", "overdue" },
-                                          { "test-failed", "test-failed" } };
-
-  for (guint i = 0; i < G_N_ELEMENTS (flags); i++)
-    if (cluster_lookup_flag (figures, flags[i][0]))
-      return flags[i][1];
-  if (g_variant_lookup (figures, "backup-percent", "u", NULL))
-    return "running";
-  return g_variant_lookup (figures, "last-backup-at", "t", NULL) ? "ok" : "waiting";
-}
-
 static GVariant *
 describe_group (CliModel *model, const CliObject *group)
 {
@@ -73,12 +58,11 @@ describe_group (CliModel *model, const CliObject *group)
                                    ? g_variant_lookup_value (health->pdata[0], "figures", G_VARIANT_TYPE_VARDICT)
                                    : NULL;
   g_auto (GVariantDict) item = G_VARIANT_DICT_INIT (figures);
-  const char *state = resource == NULL                                                    ? "none"
-                      : g_str_equal (cli_object_get_string (resource, "State"), "online") ? "waiting"
-                                                                                          : "offline";
+  gboolean is_online = resource != NULL && g_str_equal (cli_object_get_string (resource, "State"), "online");
 
   g_variant_dict_insert (&item, "group", "s", cli_object_get_name (group));
-  g_variant_dict_insert (&item, "state", "s", figures != NULL ? get_state (figures) : state);
+  g_variant_dict_insert (&item, "state", "s",
+                         resource != NULL ? cluster_backup_get_state (figures, is_online)->name : "none");
   return g_variant_ref_sink (g_variant_dict_end (&item));
 }
 

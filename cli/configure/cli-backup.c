@@ -8,6 +8,7 @@
 #include "cli-backup.h"
 #include "cli-time.h"
 #include "cli-value.h"
+#include "cluster-backup-client.h"
 #include "cluster-lookup.h"
 
 /* Turns the command line into the input of a job. */
@@ -171,28 +172,14 @@ run (Order *self, const char *verb, GError **error)
 static CliExit
 run_and_report (Order *self, const char *verb, GError **error)
 {
-  g_autoptr (GVariant) status = run (self, verb, error);
+  gboolean is_plan = self->context->options->plan;
+  g_autoptr (GVariant) status = NULL;
 
-  return status != NULL ? cli_backup_job_report (self->context, status, CLI_EXIT_FAILED, error) : CLI_EXIT_GENERAL;
-}
-
-/* Returns @status without the notes and warnings that @plan has shown. */
-static GVariant *
-drop_shown (GVariant *status, GVariant *plan)
-{
-  g_auto (GVariantDict) rest = G_VARIANT_DICT_INIT (status);
-  g_autofree const char **shown = NULL, **warnings = NULL;
-  guint count = 0;
-
-  g_variant_dict_remove (&rest, "notes");
-  if (g_variant_lookup (plan, "warnings", "^a&s", &shown) && g_variant_lookup (status, "warnings", "^a&s", &warnings))
-    {
-      for (guint i = 0; warnings[i] != NULL; i++)
-        if (!g_strv_contains (shown, warnings[i]))
-          warnings[count++] = warnings[i];
-      g_variant_dict_insert_value (&rest, "warnings", g_variant_new_strv (warnings, count));
-    }
-  return g_variant_ref_sink (g_variant_dict_end (&rest));
+  g_variant_dict_insert (&self->input, "plan", "b", is_plan);
+  status = run (self, verb, error);
+  return status != NULL
+           ? cli_backup_job_report (self->context, status, is_plan ? CLI_EXIT_REFUSED : CLI_EXIT_FAILED, error)
+           : CLI_EXIT_GENERAL;
 }
 
 /* With @asks, a script must confirm too. */
@@ -200,27 +187,23 @@ static CliExit
 run_with_plan (Order *self, const char *verb, gboolean asks, GError **error)
 {
   CliContext *context = self->context;
-  g_autoptr (GVariant) plan = NULL, status = NULL, rest = NULL, backup = NULL;
+  g_autoptr (GVariant) plan = NULL, status = NULL, rest = NULL;
 
+  if (context->options->plan)
+    return run_and_report (self, verb, error);
   g_variant_dict_insert (&self->input, "plan", "b", TRUE);
   plan = run (self, verb, error);
   if (plan == NULL
-      || ((context->options->plan || !cli_context_is_json (context) || *cluster_lookup_text (plan, "error") != '\0')
+      || ((!cli_context_is_json (context) || *cluster_lookup_text (plan, "error") != '\0')
           && cli_backup_job_report (context, plan, CLI_EXIT_REFUSED, error) != CLI_EXIT_DONE))
     return CLI_EXIT_REFUSED;
-  if (context->options->plan)
-    return CLI_EXIT_DONE;
   if ((asks || cli_context_may_ask (context)) && !cli_context_ask (context, _ ("Carry out this plan?"), error))
     return CLI_EXIT_CONFIRMATION;
-  /* A backup that was made since the plan must not take its place. */
-  backup = g_variant_lookup_value (plan, "backup", G_VARIANT_TYPE_VARDICT);
-  if (backup != NULL)
-    g_variant_dict_insert (&self->input, "id", "s", cluster_lookup_text (backup, "id"));
-  g_variant_dict_remove (&self->input, "plan");
+  cluster_backup_accept_plan (&self->input, plan);
   status = run (self, verb, error);
   if (status == NULL)
     return CLI_EXIT_GENERAL;
-  rest = cli_context_is_json (context) ? g_variant_ref (status) : drop_shown (status, plan);
+  rest = cli_context_is_json (context) ? g_variant_ref (status) : cluster_backup_drop_plan (status, plan);
   return cli_backup_job_report (context, rest, CLI_EXIT_FAILED, error);
 }
 
@@ -330,7 +313,7 @@ cli_backup_run_restore (CliCommand *command, GError **error)
   g_variant_dict_insert (&order.input, "paths", "^as", words + (name != NULL));
   g_variant_dict_insert (&order.input, "addresses", "^as", addresses);
   g_variant_dict_insert (&order.input, "size", "s", options->size != NULL ? options->size : "");
-  if (options->to != NULL && !options->plan)
+  if (options->to != NULL)
     return run_and_report (&order, "restore", error);
   return run_with_plan (&order, "restore", TRUE, error);
 }

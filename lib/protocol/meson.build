@@ -2,6 +2,7 @@
 # The client side of the D-Bus API, shared by libcluster, the command and the Administrator. Not installed.
 cluster_protocol_dep = declare_dependency(
   link_with: static_library('cluster-protocol',
+    'cluster-backup-client.c',
     'cluster-cache.c',
     'cluster-catalog.c',
     'cluster-database-key.c',

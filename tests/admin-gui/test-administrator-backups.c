@@ -162,6 +162,7 @@ START_TEST (test_the_summary_has_the_last_backup)
     { HEALTH ("'backup-failed': <false>, 'backup-overdue': <true>"), "The backup is overdue" },
     { HEALTH ("'backup-external': <true>"), "Another tool makes the backups" },
     { HEALTH ("'backup-external': <false>"), "No backup yet" },
+    { "{'Health': <@aa{sv} []>}", "Backups are set up" },
   };
 
   show_group ();
@@ -174,6 +175,8 @@ START_TEST (test_the_summary_has_the_last_backup)
       window_fixture_set (BACKUP, "org.cluster.Resource", cases[i][0]);
       window_fixture_wait_for (main_window, cases[i][1]);
     }
+  gtk_widget_activate (find ("Backups are set up", GTK_TYPE_LIST_BOX_ROW));
+  ck_assert (ADMIN_IS_BACKUP_WINDOW (get_newest_window ()));
 }
 END_TEST
 
@@ -189,7 +192,8 @@ START_TEST (test_backups_are_set_up)
 
   report (DONE "'notes': <['Save <i>/srv</i>']>, 'warnings': <['It is lost with the node']>");
   press ("Set Up…");
-  see ("• Save <i>/srv</i>\n• It is lost with the node");
+  see ("Save <i>/srv</i>");
+  ck_assert (gtk_widget_has_css_class (find ("It is lost with the node", GTK_TYPE_LABEL), "warning"));
   ASSERT_CALL (TYPE "('set'", "Password", "'plan': <true>");
   report (DONE "'password': <'abcde-fghij'>, 'message': <'The backups are set up.'>");
   respond ("agree", ADW_RESPONSE_SUGGESTED);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "backup-bus.h"
+#include "cluster-backup-client.h"
 #include "cluster-volume-record.h"
 
 #define TIMEOUT_MS 600000
@@ -146,6 +147,21 @@ backup_bus_get_group (BackupTask *task, gboolean is_here, GError **error)
   return NULL;
 }
 
+static gpointer
+look_up (gpointer task, const char *path, GVariant **type)
+{
+  GVariant *resource = backup_bus_find (task, "Resource", "path", path);
+
+  *type = resource != NULL ? g_variant_lookup_value (resource, "Type", NULL) : NULL;
+  return resource;
+}
+
+GVariant *
+backup_bus_find_backup (BackupTask *task, GVariant *group)
+{
+  return cluster_backup_find_resource (g_variant_lookup_value (group, "Resources", NULL), look_up, task);
+}
+
 GVariant *
 backup_bus_find_volume (BackupTask *task, GVariant *group)
 {
@@ -159,6 +175,21 @@ backup_bus_find_volume (BackupTask *task, GVariant *group)
   return NULL;
 }
 
+/* Gives the options among the floating @arguments the reason of the job, which names the user. */
+static GVariant *
+add_reason (BackupTask *task, GVariant *arguments)
+{
+  const char *reason = cluster_lookup_text (task->input, "reason");
+  gsize count = g_variant_n_children (backup_task_hold (task, arguments));
+  g_autofree GVariant **values = g_new (GVariant *, count);
+
+  for (gsize i = 0; i < count; i++)
+    values[i] = backup_task_hold (task, g_variant_get_child_value (arguments, i));
+  values[count - 1] = backup_task_merge (
+    task, values[count - 1], g_variant_new_parsed ("{'reason': <%s>}", *reason != '\0' ? reason : "cluster backup"));
+  return g_variant_new_tuple (values, count);
+}
+
 GVariant *
 backup_bus_call (BackupTask *task,
                  const char *path,
@@ -167,6 +198,9 @@ backup_bus_call (BackupTask *task,
                  GVariant *arguments,
                  GError **error)
 {
+  /* The service refuses a reason for a method that changes nothing. */
+  if (!g_regex_match_simple ("^(Compare|Control|Export|Get.*|List.*)$", method, 0, 0))
+    arguments = add_reason (task, arguments);
   return backup_task_hold (
     task, call (task, path, backup_task_format (task, "org.cluster.%s", interface), method, arguments, error));
 }
@@ -174,9 +208,7 @@ backup_bus_call (BackupTask *task,
 gboolean
 backup_bus_change (BackupTask *task, GVariant *object, const char *method, GVariant *argument, GError **error)
 {
-  const char *reason = cluster_lookup_text (task->input, "reason");
-  GVariant *values[] = { argument,
-                         g_variant_new_parsed ("{'reason': <%s>}", *reason != '\0' ? reason : "cluster backup") };
+  GVariant *values[] = { argument, g_variant_new ("a{sv}", NULL) };
 
   return backup_bus_call (task, backup_bus_get_path (object, "path"),
                           g_variant_lookup (object, "Group", "&o", NULL) ? "Resource" : "Group", method,

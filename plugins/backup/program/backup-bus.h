@@ -19,11 +19,14 @@ GVariant *backup_bus_get_local_node (BackupTask *task);
 GVariant **backup_bus_list_resources (BackupTask *task, GVariant *group);
 /* Returns the group of the task. With @is_here, it must run on this node. */
 GVariant *backup_bus_get_group (BackupTask *task, gboolean is_here, GError **error);
+/* Returns the backup resource of @group, or NULL. */
+GVariant *backup_bus_find_backup (BackupTask *task, GVariant *group);
 /* Returns the resource of @group that is a replicated volume, or NULL. */
 GVariant *backup_bus_find_volume (BackupTask *task, GVariant *group);
 const char *backup_bus_get_path (GVariant *object, const char *key);
 
-/* Returns the last value of the reply. The last of the @arguments is the options. */
+/* Returns the last value of the reply. The last of the @arguments is the options, which get a reason if the
+ * method makes a change. */
 GVariant *backup_bus_call (BackupTask *task,
                            const char *path,
                            const char *interface,
