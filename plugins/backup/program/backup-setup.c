@@ -17,15 +17,6 @@
 #define LEVEL 7
 #define PASSWORD_LENGTH 29
 
-static GVariant *
-find_resource (BackupTask *task, GVariant *group)
-{
-  for (GVariant **each = backup_bus_list_resources (task, group); *each != NULL; each++)
-    if (g_str_equal (cluster_lookup_text (*each, "Type"), BACKUP_TYPE))
-      return *each;
-  return NULL;
-}
-
 /* Whether the group's data lets it run on @node */
 static gboolean
 may_host (BackupTask *task, GVariant *group, GVariant *node)
@@ -246,7 +237,7 @@ check_level (BackupTask *task, GError **error)
 gboolean
 backup_setup_store (BackupTask *task, GVariant *group, GVariant *settings, GError **error)
 {
-  GVariant *resource = find_resource (task, group), *result;
+  GVariant *resource = backup_bus_find_backup (task, group), *result;
   const char *name = backup_task_format (task, "%s-backup", task->group);
 
   if (resource != NULL)
@@ -279,7 +270,7 @@ backup_setup_set (BackupTask *task, GError **error)
   if (group == NULL || !check_level (task, error)
       || backup_bus_control (task, BACKUP_TYPE, NULL, "validate", task->settings, error) == NULL)
     return FALSE;
-  if (*task->resource == '\0' && find_resource (task, group) != NULL)
+  if (*task->resource == '\0' && backup_bus_find_backup (task, group) != NULL)
     return backup_fail (error, CLUSTER_ERROR_CONFLICT, _ ("Group “%s” has changed. Repeat the command"), task->group);
   if (!has_command && !has_restic)
     backup_task_add (task, "notes", _ ("Record that another tool makes the backups of “%s”"), task->group);
@@ -315,7 +306,7 @@ backup_setup_confirm (BackupTask *task, GError **error)
 {
   GVariant *changes = backup_task_get_map (task, task->input, "settings", "a{sv}"),
            *group = backup_bus_get_group (task, FALSE, error);
-  GVariant *resource = group != NULL ? find_resource (task, group) : NULL;
+  GVariant *resource = group != NULL ? backup_bus_find_backup (task, group) : NULL;
 
   task->settings = backup_task_merge (
     task, task->settings, g_variant_new_parsed ("{'Password': <%s>}", cluster_lookup_text (changes, "Password")));
