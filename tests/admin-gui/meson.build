@@ -261,3 +261,8 @@ test('administrator-use', bash,
   depends: [admin_schemas, cluster_demo],
   timeout: 240,
 )
+
+if has_service
+  test('administrator-restic', find_program('test-administrator-restic.sh'), args: meson.project_build_root(),
+    depends: admin_schemas, suite: 'lab', timeout: 400)
+endif
