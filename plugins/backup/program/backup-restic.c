@@ -3,18 +3,24 @@
 
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
+#include <json-glib/json-glib.h>
 #include <sys/statvfs.h>
 
 #include "backup-catalog.h"
 #include "backup-machine.h"
 #include "backup-restic.h"
+#include "cluster-excerpt.h"
 #include "cluster-secret.h"
 
 #define CACHE "/var/cache/cluster-backup"
 #define MANIFEST_FORMAT 1
 #define GIB ((guint64) 1 << 30)
-/* restic waits for ever for a server that has stopped answering. */
-#define STALL_MS (30 * 60 * 1000)
+#define EXIT_INCOMPLETE 3
+#define COMPLAINT_BYTES_MAX 600
+/* restic waits for ever for a server that has stopped answering, and 0.18 tries a closed port for 15 minutes. */
+#define STALL_MINUTES 30
+#define BRIEF_STALL_MINUTES 1
+#define BRIEF_COMMANDS CLUSTER_ARGV ("cat", "init", "list", "snapshots", "unlock")
 #define STALL_BYTES 4096
 #define TAIL_SIZE 16384
 
@@ -27,6 +33,9 @@ typedef struct
   guint64 bytes;        /* that a restore will write */
   guint64 read_bytes;
   guint read_at_ms;
+  guint stall_minutes;
+  int exit_code;
+  const char *complaint; /* its standard error, as one line */
 } Watch;
 
 static guint64
@@ -65,7 +74,7 @@ on_tick (int pid, guint waited_ms, gpointer data)
       watch->read_bytes = read_bytes;
       watch->read_at_ms = waited_ms;
     }
-  else if (waited_ms - watch->read_at_ms > STALL_MS)
+  else if (waited_ms - watch->read_at_ms > watch->stall_minutes * 60 * 1000)
     g_cancellable_cancel (watch->stalled);
   if (watch->bytes > 0)
     share = (double) read_counter (pid, "wchar:") / (double) watch->bytes;
@@ -97,14 +106,61 @@ build_environment (BackupTask *task, const char *password)
   return environment;
 }
 
-/* A URL in restic's messages can have a password. */
-static void
-hide_passwords (GError *error)
+/* Returns the strings that the JSONPath @expression finds in @json. */
+static const char **
+query (BackupTask *task, const char *json, const char *expression)
+{
+  g_autoptr (JsonNode) root = json_from_string (json, NULL);
+  g_autoptr (JsonNode) found = root != NULL ? json_path_query (expression, root, NULL) : NULL;
+  guint count = found != NULL ? json_array_get_length (json_node_get_array (found)) : 0;
+  const char **texts = backup_task_keep (task, g_new0 (const char *, count + 1)), **next = texts;
+
+  for (guint i = 0; i < count; i++)
+    {
+      JsonNode *node = json_array_get_element (json_node_get_array (found), i);
+
+      if (json_node_get_value_type (node) == G_TYPE_STRING)
+        *next++ = backup_task_keep (task, json_node_dup_string (node));
+    }
+  return texts;
+}
+
+/* With --json, restic also prints its errors as JSON. A URL in them can have a password. */
+static const char *
+summarize (BackupTask *task, const char *errors)
 {
   g_autoptr (GRegex) regex = g_regex_new ("(://[^/:@ ]*:)[^/@ ]+@", 0, 0, NULL);
-  g_autofree char *message = error->message;
+  g_auto (GStrv) lines = g_strsplit (errors, "\n", -1);
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *hidden = NULL;
 
-  error->message = g_regex_replace (regex, message, -1, 0, "\\1***@", 0, NULL);
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      const char *item = *query (task, lines[i], "$.item"), *said = *query (task, lines[i], "$..message");
+
+      if (item != NULL)
+        g_string_append_printf (text, "%s%s%s; ", item, said != NULL ? ": " : "", said != NULL ? said : "");
+      else
+        g_string_append_printf (text, "%s ", said != NULL ? said : lines[i]);
+    }
+  hidden = g_regex_replace (regex, g_strstrip (g_strdelimit (text->str, "\n\t", ' ')), -1, 0, "\\1***@", 0, NULL);
+  return backup_task_keep (task, cluster_excerpt_bytes (hidden, COMPLAINT_BYTES_MAX));
+}
+
+static GStrv
+build_command (const Watch *watch, const char *const *arguments)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  if (watch->output != NULL)
+    g_strv_builder_add_many (builder, "sh", "-c", "exec \"$@\" >\"$0\"", watch->output, NULL);
+  /* restic sends SIGHUP to the process of each lock with its own host name. After a reboot, that is another program. */
+  if (g_str_equal (*arguments, "unlock"))
+    g_strv_builder_add_many (builder, "unshare", "--uts", "sh", "-c", "hostname \"$0\" && exec \"$@\"", BACKUP_TAG,
+                             NULL);
+  g_strv_builder_add (builder, "restic");
+  g_strv_builder_addv (builder, (const char **) arguments);
+  return g_strv_builder_end (builder);
 }
 
 static const char *
@@ -112,43 +168,125 @@ run (Watch *watch, const char *const *arguments, GError **error)
 {
   BackupTask *task = watch->task;
   const char *password = backup_restic_resolve_password (task, cluster_lookup_text (task->settings, "Password"), error);
-  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autoptr (GCancellable) stalled = g_cancellable_new ();
-  g_auto (GStrv) argv = NULL, environment = password != NULL ? build_environment (task, password) : NULL;
-  g_auto (ClusterRunResult) result = { 0 };
+  g_auto (GStrv) argv = build_command (watch, arguments),
+                 environment = password != NULL ? build_environment (task, password) : NULL;
+  g_auto (ClusterRunResult) result = { .exit_code = -1 };
   g_autoptr (GError) cause = NULL;
 
   if (password == NULL)
     return NULL;
-  if (watch->output != NULL)
-    g_strv_builder_add_many (builder, "sh", "-c", "exec \"$@\" >\"$0\"", watch->output, NULL);
-  g_strv_builder_add (builder, "restic");
-  g_strv_builder_addv (builder, (const char **) arguments);
-  argv = g_strv_builder_end (builder);
   watch->stalled = stalled;
+  watch->stall_minutes = g_strv_contains (BRIEF_COMMANDS, *arguments) ? BRIEF_STALL_MINUTES : STALL_MINUTES;
+  watch->read_bytes = watch->read_at_ms = 0;
   if (*cluster_lookup_text (task->settings, "Repository") == '\0' || *password == '\0')
-    backup_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, "%s",
+    backup_fail (&cause, CLUSTER_ERROR_INVALID_ARGUMENT, "%s",
                  _ ("No repository is known. Name one with --repository and --password"));
   else if (!backup_machine_has_program ("restic"))
-    backup_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("Node “%s” lacks restic. Run there: apt install restic"),
+    backup_fail (&cause, CLUSTER_ERROR_NOT_FOUND, _ ("Node “%s” lacks restic. Run there: apt install restic"),
                  g_get_host_name ());
-  else if (backup_task_run (task,
-                            &(ClusterRun){ .argv = (const char *const *) argv,
-                                           .name = "restic",
-                                           .environment = (const char *const *) environment,
-                                           .cancellable = stalled,
-                                           .tick = on_tick,
-                                           .tick_data = watch },
-                            &result, &cause))
-    return backup_task_keep (task, g_steal_pointer (&result.output));
-  else if (g_cancellable_is_cancelled (stalled))
-    backup_fail (error, CLUSTER_ERROR_TIMED_OUT, "%s", _ ("The repository has not answered for 30 minutes"));
   else
+    backup_task_run (task,
+                     &(ClusterRun){ .argv = (const char *const *) argv,
+                                    .name = "restic",
+                                    .environment = (const char *const *) environment,
+                                    .quote = CLUSTER_RUN_QUOTE_NOTHING,
+                                    .cancellable = stalled,
+                                    .tick = on_tick,
+                                    .tick_data = watch },
+                     &result, &cause);
+  watch->exit_code = result.exit_code;
+  watch->complaint = result.has_started && !task->is_interrupted ? summarize (task, result.errors) : "";
+  if (cause == NULL)
+    return backup_task_keep (task, g_steal_pointer (&result.output));
+  if (g_cancellable_is_cancelled (stalled))
     {
-      hide_passwords (cause);
-      g_propagate_error (error, g_steal_pointer (&cause));
+      g_clear_error (&cause);
+      backup_fail (&cause, CLUSTER_ERROR_TIMED_OUT, _ ("The repository has not answered for %u min"),
+                   watch->stall_minutes);
     }
+  g_set_error (error, cause->domain, cause->code, "%s%s%s", cause->message, *watch->complaint != '\0' ? ": " : "",
+               watch->complaint);
   return NULL;
+}
+
+static const char *
+list_ids (BackupTask *task, const char *kind, GError **error)
+{
+  return run (&(Watch){ task }, CLUSTER_ARGV ("list", kind, "--no-lock", "--quiet"), error);
+}
+
+/* For the commands that take a lock, because restic also respects a stale one. */
+static const char *
+run_with_lock (Watch *watch, const char *const *arguments, GError **error)
+{
+  g_autoptr (GError) cause = NULL;
+  const char *output = run (watch, arguments, &cause), *locks = NULL, *left = NULL;
+
+  if (output == NULL && watch->exit_code > 0 && watch->exit_code != EXIT_INCOMPLETE)
+    locks = list_ids (watch->task, "locks", NULL);
+  if (locks != NULL && *locks != '\0' && run (&(Watch){ watch->task }, CLUSTER_ARGV ("unlock"), NULL) != NULL)
+    left = list_ids (watch->task, "locks", NULL);
+  if (left != NULL && strlen (left) < strlen (locks))
+    {
+      g_clear_error (&cause);
+      output = run (watch, arguments, &cause);
+    }
+  if (output == NULL)
+    g_set_error_literal (error, CLUSTER_ERROR, left != NULL && *left != '\0' ? CLUSTER_ERROR_BUSY : cause->code,
+                         cause->message);
+  return output;
+}
+
+/* restic 0.18 only complains if a snapshot cannot be removed, and exits with 0. */
+static gboolean
+check_forgotten (const Watch *watch, const char *const *ids, GError **error)
+{
+  const char *left = *watch->complaint != '\0' && *ids != NULL ? list_ids (watch->task, "snapshots", error) : "";
+
+  for (guint i = 0; left != NULL && ids[i] != NULL; i++)
+    if (strstr (left, ids[i]) != NULL)
+      return backup_fail (error, CLUSTER_ERROR_FAILED, "%s", watch->complaint);
+  return left != NULL;
+}
+
+/* The file with the size of the backup that this node has last made or measured. To measure one, restic reads all
+ * its directories, which adds a sixth to the time of a restore. */
+static const char *
+get_size_path (BackupTask *task, const char *series)
+{
+  return backup_task_format (task, CACHE "/size-%08x", g_str_hash (series));
+}
+
+static GVariant *
+remember_size (BackupTask *task, const char *series, const char *id, double bytes, double files)
+{
+  GVariant *size = backup_task_hold (task, g_variant_new_parsed ("{'id': <%s>, 'bytes': <%t>, 'files': <%t>}", id,
+                                                                 (guint64) MAX (bytes, 0), (guint64) MAX (files, 0)));
+
+  backup_write_dictionary (get_size_path (task, series), size, NULL);
+  return size;
+}
+
+static gboolean
+check_size (BackupTask *task, GVariant *size, const char *directory, guint64 *bytes, GError **error)
+{
+  struct statvfs info;
+  guint64 needed, files = 0;
+
+  while (statvfs (directory, &info) != 0 && !g_str_equal (directory, "/"))
+    directory = backup_task_keep (task, g_path_get_dirname (directory));
+  *bytes = 0;
+  g_variant_lookup (size, "bytes", "t", bytes);
+  g_variant_lookup (size, "files", "t", &files);
+  /* The machine's other programs keep some room. */
+  needed = *bytes + files * info.f_frsize + MIN (info.f_blocks * info.f_frsize / 20, 10 * GIB);
+  return needed <= info.f_bavail * info.f_frsize
+         || backup_fail (
+           error, CLUSTER_ERROR_STORAGE_FULL,
+           _ ("The restore needs %s in %s, which has %s free. Free some space, or mount a larger file system there"),
+           backup_task_format_size (task, needed), directory,
+           backup_task_format_size (task, info.f_bavail * info.f_frsize));
 }
 
 /* Returns the name of the group in the repository, which a renamed group keeps. */
@@ -218,12 +356,9 @@ backup_restic_choose (BackupTask *task, GError **error)
 }
 
 GVariant *
-backup_restic_read_manifest (BackupTask *task, GVariant *backup, GError **error)
+backup_restic_parse_manifest (BackupTask *task, const char *text, GError **error)
 {
-  const char *text = backup_restic_run (
-    task, CLUSTER_ARGV ("dump", "--no-lock", "--quiet", cluster_lookup_text (backup, "id"), (BACKUP_MANIFEST)), error);
-  GVariant *manifest =
-    text != NULL ? backup_task_hold (task, g_variant_parse (G_VARIANT_TYPE_VARDICT, text, NULL, NULL, error)) : NULL;
+  GVariant *manifest = backup_task_hold (task, g_variant_parse (G_VARIANT_TYPE_VARDICT, text, NULL, NULL, error));
   guint format = 0;
 
   if (manifest == NULL || (g_variant_lookup (manifest, "format", "u", &format) && format == MANIFEST_FORMAT))
@@ -233,28 +368,31 @@ backup_restic_read_manifest (BackupTask *task, GVariant *backup, GError **error)
   return NULL;
 }
 
+GVariant *
+backup_restic_read_manifest (BackupTask *task, GVariant *backup, GError **error)
+{
+  const char *text = backup_restic_run (
+    task, CLUSTER_ARGV ("dump", "--no-lock", "--quiet", cluster_lookup_text (backup, "id"), (BACKUP_MANIFEST)), error);
+
+  return text != NULL ? backup_restic_parse_manifest (task, text, error) : NULL;
+}
+
 gboolean
 backup_restic_check_room (BackupTask *task, GVariant *backup, const char *directory, guint64 *bytes, GError **error)
 {
-  const char *json =
-    backup_restic_run (task, CLUSTER_ARGV ("stats", "--json", "--no-lock", cluster_lookup_text (backup, "id")), error);
-  struct statvfs info;
-  guint64 needed;
+  const char *id = cluster_lookup_text (backup, "id"), *series = cluster_lookup_text (backup, "series"), *json;
+  GVariant *size = backup_task_hold (task, backup_read_dictionary (get_size_path (task, series), NULL));
 
+  /* A backup counts each name of a hard link, so only a measurement refuses a restore. */
+  if (size != NULL && g_str_has_prefix (id, cluster_lookup_text (size, "id"))
+      && check_size (task, size, directory, bytes, NULL))
+    return TRUE;
+  json = backup_restic_run (task, CLUSTER_ARGV ("stats", "--json", "--no-lock", id), error);
   if (json == NULL)
     return FALSE;
-  while (statvfs (directory, &info) != 0 && !g_str_equal (directory, "/"))
-    directory = backup_task_keep (task, g_path_get_dirname (directory));
-  *bytes = (guint64) MAX (backup_catalog_find_number (json, "total_size"), 0);
-  /* The machine's other programs keep some room. */
-  needed = *bytes + (guint64) MAX (backup_catalog_find_number (json, "total_file_count"), 0) * info.f_frsize
-           + MIN (info.f_blocks * info.f_frsize / 20, 10 * GIB);
-  return needed <= info.f_bavail * info.f_frsize
-         || backup_fail (
-           error, CLUSTER_ERROR_STORAGE_FULL,
-           _ ("The restore needs %s in %s, which has %s free. Free some space, or mount a larger file system there"),
-           backup_task_format_size (task, needed), directory,
-           backup_task_format_size (task, info.f_bavail * info.f_frsize));
+  size = remember_size (task, series, id, backup_catalog_find_number (json, "total_size"),
+                        backup_catalog_find_number (json, "total_file_count"));
+  return check_size (task, size, directory, bytes, error);
 }
 
 gboolean
@@ -278,10 +416,12 @@ backup_restic_save (BackupTask *task, const GPtrArray *paths, const char *parent
     g_strv_builder_add_many (builder, "--parent", parent, NULL);
   BACKUP_EACH_TEXT (pattern, task, task->settings, "Exclude")
   g_strv_builder_add_many (builder, "--exclude", *pattern, NULL);
+  /* A pattern such as *.sql must not leave out the dumps. */
+  g_strv_builder_add_many (builder, "--exclude", "!" BACKUP_CONTENTS, NULL);
   arguments = g_strv_builder_end (builder);
   backup_task_show (task, watch.activity, 0);
   is_done = g_file_set_contents (list, text->str, (gssize) text->len, error)
-            && run (&watch, (const char *const *) arguments, error) != NULL;
+            && run_with_lock (&watch, (const char *const *) arguments, error) != NULL;
   tail = read_tail (watch.output);
   unlink (watch.output);
   *id = backup_task_keep (task, backup_catalog_find_text (tail, "snapshot_id"));
@@ -294,7 +434,31 @@ backup_restic_save (BackupTask *task, const GPtrArray *paths, const char *parent
   g_variant_dict_insert (
     task->status, "read-files", "x",
     (gint64) (backup_catalog_find_number (tail, "files_new") + backup_catalog_find_number (tail, "files_changed")));
+  remember_size (task, cluster_lookup_text (task->settings, "Series"), *id,
+                 backup_catalog_find_number (tail, "total_bytes_processed"),
+                 backup_catalog_find_number (tail, "total_files_processed"));
   return TRUE;
+}
+
+gboolean
+backup_restic_forget (BackupTask *task, const char *id, GError **error)
+{
+  Watch watch = { task };
+
+  return run_with_lock (&watch, CLUSTER_ARGV ("forget", "--quiet", id), error) != NULL
+         && check_forgotten (&watch, CLUSTER_ARGV (id), error);
+}
+
+/* With `forget --prune`, restic 0.18 would also prune the data of the snapshots that it could not remove. */
+gboolean
+backup_restic_prune (BackupTask *task, const char *const *arguments, GError **error)
+{
+  Watch watch = { task };
+  const char *json = run_with_lock (&watch, arguments, error);
+  const char **ids = json != NULL ? query (task, json, "$[*].remove[*].id") : NULL;
+
+  return ids != NULL && check_forgotten (&watch, ids, error)
+         && (*ids == NULL || run_with_lock (&watch, CLUSTER_ARGV ("prune", "--quiet"), error) != NULL);
 }
 
 gboolean
