@@ -180,10 +180,10 @@ forget (BackupTask *task, GVariant *backups, const char *const *arguments, GErro
         g_str_equal (cluster_lookup_text (backup, "series"), cluster_lookup_text (task->settings, "Series"));
 
       for (guint j = 0; j < G_N_ELEMENTS (ids) && is_own && *ids[1] != '\0'; j++)
-        if (backup_restic_run (task, CLUSTER_ARGV ("forget", "--quiet", ids[j]), error) == NULL)
+        if (!backup_restic_forget (task, ids[j], error))
           return FALSE;
     }
-  return backup_restic_run (task, arguments, error) != NULL;
+  return backup_restic_prune (task, arguments, error);
 }
 
 /* A further snapshot marks it. Unlike a tag, that needs no exclusive lock, and works in an append-only repository. */
@@ -212,23 +212,18 @@ prune (BackupTask *task, GVariant *backups)
   g_auto (GStrv) rules = g_strsplit (cluster_lookup_text (task->settings, "Keep"), ",", -1), arguments = NULL;
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autoptr (GError) error = NULL;
-  const char *locks;
 
   if (g_strv_contains ((const char *const *) rules, "all") || !backup_bus_load (task, NULL) || !is_every_node_up (task))
     return;
-  g_strv_builder_add_many (builder, "forget", "--prune", "--quiet", "--group-by=host", "--tag", BACKUP_TAG, "--host",
+  g_strv_builder_add_many (builder, "forget", "--json", "--quiet", "--group-by=host", "--tag", BACKUP_TAG, "--host",
                            cluster_lookup_text (task->settings, "Series"), NULL);
   for (guint i = 0; rules[i] != NULL; i++)
     g_strv_builder_add (builder, backup_task_format (task, "--keep-%s", rules[i]));
   arguments = g_strv_builder_end (builder);
   backup_task_show (task, _ ("Removing old backups"), -1);
-  if (forget (task, backups, (const char *const *) arguments, NULL))
-    return;
-  /* Only a stale lock is removed. Another program's is no fault, and the next backup tries again. */
-  backup_restic_run (task, CLUSTER_ARGV ("unlock"), NULL);
-  locks = backup_restic_run (task, CLUSTER_ARGV ("list", "locks", "--no-lock", "--quiet"), NULL);
-  if ((locks != NULL && *locks != '\0') || forget (task, backups, (const char *const *) arguments, &error)
-      || task->is_interrupted)
+  /* Another program's lock is no fault, and the next backup tries again. */
+  if (forget (task, backups, (const char *const *) arguments, &error) || task->is_interrupted
+      || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY))
     return;
   g_variant_dict_insert (
     task->status, "warning", "s",
@@ -302,9 +297,6 @@ backup_save_run (BackupTask *task, GError **error)
   backup_view_leave (task);
   if (*command != '\0')
     return is_saved && backup_task_succeed (task, "%s", _ ("The command has made a backup."));
-  /* The stale lock of a lost node may be the cause, and would also keep a bad snapshot from being marked. */
-  if (!is_saved)
-    backup_restic_run (task, CLUSTER_ARGV ("unlock"), NULL);
   if (!is_saved && id != NULL && !mark_incomplete (task, id))
     g_prefix_error (error, _ ("Do not use the backup %.8s. "), id);
   if (!is_saved)
