@@ -237,6 +237,7 @@ report (BackupSchedule *self, GVariant *progress)
 {
   const BackupRun *backup = &self->record.runs[BACKUP_KIND_SAVE], *test = &self->record.runs[BACKUP_KIND_TEST];
   g_autofree char *group = cluster_shell_quote (cluster_resource_get_group_name (self->resource));
+  g_autofree char *keep = cluster_resource_dup_string (self->resource, "Keep");
   gboolean saves = makes (self, BACKUP_KIND_SAVE), tests = makes (self, BACKUP_KIND_TEST);
   gboolean is_overdue = backup_record_is_overdue (&self->record, get_now (), find_next, self);
 
@@ -244,7 +245,8 @@ report (BackupSchedule *self, GVariant *progress)
   set_problem (self, "backup-failed", saves && *backup->error != '\0', "run", _ ("The last backup has failed: %s"),
                backup->error);
   set_problem (self, "backup-overdue", is_overdue, "run", "%s", _ ("The backup is overdue"));
-  set_problem (self, "backup-upkeep", tests && *backup->warning != '\0', NULL, "%s", backup->warning);
+  set_problem (self, "backup-upkeep", tests && *backup->warning != '\0' && g_strcmp0 (keep, "all") != 0, NULL, "%s",
+               backup->warning);
   set_problem (self, "backup-schedule", self->schedule_error != NULL, NULL, _ ("The schedule cannot be followed: %s"),
                self->schedule_error);
   set_problem (self, "test-failed", tests && *test->error != '\0', "test",
