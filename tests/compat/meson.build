@@ -10,6 +10,9 @@ endforeach
 test('compat-type-table', executable('test-type-table', 'test-type-table.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
   suite: 'compat')
 
+test('compat-backup-manifest', executable('test-backup-manifest', 'test-backup-manifest.c', include_directories: root_inc,
+  dependencies: [backup_dep, check_dep]), args: files('backup-manifest-1.txt'), suite: 'compat')
+
 test_frames = executable('test-frames', 'test-frames.c', include_directories: root_inc, dependencies: [replication_dep, check_dep])
 test_volume_records = executable('test-volume-records', 'test-volume-records.c', '../../plugins/replicated-volume/volume-record.c',
   include_directories: [root_inc, include_directories('../../plugins/replicated-volume')], dependencies: [gio_dep, cluster_text_dep, check_dep])
