@@ -4,11 +4,12 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|outage-quorum|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|volumes|scale|growth|reviews|memory|checkpoints|observation|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|outage-quorum|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|volumes|backups|backups-times|backups-volume|scale|growth|reviews|memory|checkpoints|observation|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
-# outage includes outage-quorum, scale includes growth and reviews, and postgresql includes postgresql-clients. database.py and database_clients.py have their options,
+# outage includes outage-quorum, scale includes growth and reviews, and postgresql includes postgresql-clients. backups is backups-times and
+# backups-volume. database.py and database_clients.py have their options,
 # guests.py those of guests, and sickness.py those of sickness.
 # shellcheck disable=SC2317 # the functions are called as "measure_$part"
 set -euo pipefail
@@ -25,11 +26,12 @@ for argument; do
     scale) whole+=(growth reviews scale) ;;
     postgresql) whole+=(postgresql postgresql-clients) ;;
     outage) whole+=(outage outage-quorum) ;;
-    outage-quorum | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | volumes | growth | reviews | memory | checkpoints | observation | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
+    backups) whole+=(backups-times backups-volume) ;;
+    outage-quorum | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | volumes | backups-times | backups-volume | growth | reviews | memory | checkpoints | observation | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage outage-quorum sickness one-node three-nodes postgresql postgresql-clients guests nfs volumes growth reviews memory scale checkpoints observation decision engine verbs witness administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage outage-quorum sickness one-node three-nodes postgresql postgresql-clients guests nfs volumes backups-times backups-volume growth reviews memory scale checkpoints observation decision engine verbs witness administrator)
 
 figures=$build/bench
 if [[ " ${arguments[*]} " == *" --quick "* ]]; then
@@ -128,6 +130,16 @@ measure_volumes ()
 {
   CLUSTER_VM_TREE=$tree "$here/volumes.sh" "$build" "$figures/volumes.json" "${arguments[@]}"
 }
+
+measure_backups-times ()
+{
+  "$lab" up 1 --unified --tree "$tree"
+  "$lab" exec n1 /usr/bin/python3 - "${arguments[@]}" <"$here/backups.py" >"$figures/backups-times.new"
+  mv "$figures/backups-times.new" "$figures/backups-times.json"
+  "$lab" down
+}
+
+measure_backups-volume () { CLUSTER_VM_TREE=$tree "$here/backups-volume.sh" "$build" "$figures/backups-volume.json"; }
 
 # Boots $1 nodes. With cgroup v1, the kernel's work for each start would grow with the number of resources.
 boot_for_scale ()

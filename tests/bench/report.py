@@ -15,6 +15,7 @@ import sys
 from functools import partial
 
 import report_rows as rows
+from backup_report import make_backups_table, make_volume_backups_table
 from database_report import make_database_clients_table, make_database_table
 from guest_report import make_guests_table
 from observation_report import make_observation_table
@@ -43,6 +44,8 @@ PARTS = {
     "guests": ("Virtual machines", make_guests_table),
     "nfs": ("NFS share", partial(make_comparison, rows.NFS, "Both clusters run the same agents on the same virtual machines.")),
     "volumes": ("Replicated volumes", partial(make_comparison, rows.VOLUMES, "The nodes are emulated virtual machines.")),
+    "backups-times": ("Backups", make_backups_table),
+    "backups-volume": ("Backups of a volume", make_volume_backups_table),
     "one-node": ("One node", partial(make_comparison, rows.ONE_NODE, "One run for memory, CPU and 1000 OCF resources, otherwise medians of 3 to 5.")),
     "three-nodes": ("Three nodes", partial(make_comparison, rows.THREE_NODES, "One run for 1000 resources, otherwise medians of 5 to 45.")),
     "scale": ("Scale", make_scale_table),

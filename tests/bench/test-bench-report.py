@@ -9,6 +9,7 @@ import sys
 import tempfile
 import unittest
 
+import backup_report
 import database_report
 import guest_report
 import outage_report
@@ -155,6 +156,24 @@ class Report(unittest.TestCase):
         self.assertIn("first cable is pulled, in s | 7.00 (7.00 to 7.00) | – |\n", page)
         self.assertEqual(page.count("## Clients of replicated PostgreSQL"), 1)
         self.assertRegex(done.stderr, "^missed: Outage when.*\nmissed: Connections stuck.*\n$")
+
+    def test_backups_are_judged_without_their_fixed_cost(self):
+        def times(*seconds):
+            return {count: [dict.fromkeys(backup_report.OPERATIONS, {"seconds": time, "cpu": 1, "calls": 3})]
+                    for count, time in zip(("2000", "20000"), seconds)}
+
+        for ours, cells, misses in (times(4, 13), "13.00 and 11.00 | 1.00 × | 2.00", 0), \
+                                   (times(3.2, 14), "14.00 and 11.00 | 1.20 × | 1.00", 4):
+            page, done = record({"backups-times": {"cluster-server": ours, "restic": times(2, 11)}}, "backups-times")
+            self.assertIn(f" and 2.00 | {cells} |\n\n* One node", page)
+            self.assertEqual(done.stderr.count("missed:"), misses)
+
+    def test_backups_of_a_volume_are_judged(self):
+        for read, wait, missed in (0, 1.4, []), (1, 1.4, ["First"]), (0, 1.5, ["The"]):
+            figures = {"files": 2000, "read": read, "configuration": 90, "wait": wait, "idle-wait": 0.5}
+            page, done = record({"backups-volume": figures}, "backups-volume")
+            self.assertIn(f"| The client's longest wait | {wait} s | 0.5 s |\n\n* A client", page)
+            self.assertEqual(re.findall(r"missed: (\w+)", done.stderr), missed)
 
     def test_new_section_is_appended(self):
         page, done = record({"nfs": compare(report_rows.NFS)}, "nfs", page="# Title\n")
