@@ -4,3 +4,5 @@ test('backup-decisions', executable('test-backup-decisions', 'test-backup-decisi
   args: files('../../plugins/backup/program/cluster-backup-database'), suite: 'unit')
 
 test('backups', find_program('test-backups.sh'), args: [meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
+test('backup-repositories', find_program('test-backup-repositories.sh'), args: [meson.project_build_root()], suite: ['lab', 'long'],
+  timeout: 900)
