@@ -31,7 +31,7 @@ longest_wait ()
 # count_files ACTIONS PATH: both are regular expressions. restic reads the new and the modified files. A directory's name ends with /.
 count_files () { grep -cE "\"action\":\"($1)\",\"item\":\"$2[^\"]*[^/\"]\"" "$shared/report" || true; }
 
-open_vm_lab backups "$1"
+open_vm_lab backups "$1" --slow-clocks
 prepared wiki
 await_two_copies wiki
 start_client
