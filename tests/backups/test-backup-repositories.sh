@@ -98,17 +98,17 @@ try_verbs ()
   set_up plain 8000
   on n1 cluster resource set "$group-backup" 'Exclude=manifest,*.tmp'
   saves_quietly
-  backup 0 '"unchanged_files" ?: 2\b' run "$group" --json
+  backup 0 '"unchanged_files":2[,}]' run "$group" --json
   backup 0 "($group\.[0-9a-f]{6} complete.*){2}" list "$group"
   backup 0 '6 bytes [^/]*/srv/wiki/index.html' files "$group" /srv/wiki
   [[ $said != *.tmp* ]] || wrong "an excluded file is saved"
   backup 0 Restored restore "$group" '/srv/wiki/a [1]*.png' --to="/root/$group"
   [ "$(on n1 sh -c 'cd "$0"; ls -A; cat ./*' "/root/$group")" = $'a [1]*.png\nodd' ] || wrong "other files"
   backup 7 'does not have /srv/wiki/none' restore "$group" /srv/wiki/none --to="/root/$group"
-  backup 0 'verified ([0-9.]+ [A-Za-z]+) .*The backup works' test "$group"
+  backup 0 'verified (.+) from .*The backup works' test "$group"
   # Without its cache, the node measures the backup.
   on n1 rm -r /var/cache/cluster-backup
-  backup 0 "verified ${BASH_REMATCH[1]} .*The backup works" test "$group"
+  backup 0 "verified ${BASH_REMATCH[1]} from .*The backup works" test "$group"
 }
 
 try_faults ()
