@@ -80,13 +80,13 @@ leave_lock ()
   mv "$shared/lock" "$shared/$vault/locks/$(sha256sum <"$shared/lock" | cut -c 1-64)"
 }
 
-# set_up SERVER PORT: makes a group whose backups go to that server.
+# set_up SERVER PORT: makes a group whose backups go to that server. A shared command line would be adopted.
 set_up ()
 {
   group=$release-$1
   vault=$1/$group
   on n1 cluster group create "$group"
-  on n1 cluster resource create "$group-app" --group="$group" --type=generic-application 'CommandLine=/bin/sleep infinity'
+  on n1 cluster resource create "$group-app" --group="$group" --type=generic-application "CommandLine=/bin/sleep $2d ${versions[$release]}"
   on n1 cluster online "$group"
   backup 0 'are set up' set "$group" --repository="rest:http://lab:unshown@127.0.0.1:$2/$group/" --password=@/shared/password \
     --path=/srv/wiki --schedule=never
