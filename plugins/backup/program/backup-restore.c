@@ -48,18 +48,21 @@ get_attribute (BackupTask *task, const char *node, const char *name, GError **er
 }
 
 static gboolean
-check_pool (BackupRestore *self, GVariant *node, const char *size, GError **error)
+check_pool (BackupRestore *self, GVariant *node, const char *size, gboolean is_noted, GError **error)
 {
   BackupTask *task = self->task;
   const char *pool = get_attribute (task, cluster_lookup_text (node, "Name"), CLUSTER_VOLUME_POOL, error);
-  GVariant *reply = NULL;
+  GVariant *reply;
 
-  if (pool != NULL)
-    reply = backup_bus_control (
-      task, cluster_lookup_text (self->volume, "type"), node, "check-pool",
-      g_variant_new_parsed ("{'VolumeName': <%s>, 'Size': <%s>, 'pool': <%s>}", get_volume_name (self), size, pool),
-      error);
-  if (reply != NULL && *cluster_lookup_text (reply, "reservation") != '\0')
+  if (pool == NULL)
+    return FALSE;
+  reply = backup_bus_control (
+    task, cluster_lookup_text (self->volume, "type"), node, "check-pool",
+    g_variant_new_parsed ("{'VolumeName': <%s>, 'Size': <%s>, 'pool': <%s>}", get_volume_name (self), size, pool),
+    error);
+  if (reply == NULL)
+    g_prefix_error (error, _ ("Cannot create a volume of %s (--size changes that): "), size);
+  else if (is_noted && *cluster_lookup_text (reply, "reservation") != '\0')
     backup_task_add (task, "notes", _ ("%s (on %s)"), cluster_lookup_text (reply, "reservation"),
                      cluster_lookup_text (node, "Name"));
   return reply != NULL;
@@ -100,7 +103,8 @@ plan_volume (BackupRestore *self, GVariant *present, GError **error)
     backup_task_add (
       task, "notes", _ ("Keep the present volume until you run: cluster volume delete %s"),
       cluster_lookup_text (backup_task_get_map (task, present, "PrivateProperties", "a{sv}"), "VolumeName"));
-  return check_pool (self, here, get_size (self), error) && check_pool (self, self->second, get_size (self), error);
+  return check_pool (self, here, get_size (self), TRUE, error)
+         && check_pool (self, self->second, get_size (self), TRUE, error);
 }
 
 /* A directory that the volume has gained since would be left empty on the node's own disk. */
@@ -405,7 +409,10 @@ carry_out (BackupRestore *self, GVariant *group, const char *definition, GError 
                         && g_variant_n_children (backup_task_get_map (task, before, "ImportFrom", "a{ss}")) > 0);
   gboolean is_online;
 
-  if (!fetch (self, error) || (definition != NULL && !backup_rebuild_create (self, definition, error)))
+  /* The restored files may have taken the room of the pool file. */
+  if (!fetch (self, error)
+      || (has_volume (self) && !check_pool (self, backup_bus_get_local_node (task), get_size (self), FALSE, error))
+      || (definition != NULL && !backup_rebuild_create (self, definition, error)))
     return FALSE;
   is_online =
     (definition != NULL || backup_group_bring (task, "offline", error)) && start (self, definition != NULL, error);
