@@ -6,7 +6,7 @@ backup_dep = declare_dependency(
     'program/backup-definition.c', 'program/backup-files.c', 'program/backup-group.c',
     'program/backup-install.c', 'program/backup-rebuild.c', 'program/backup-rehearsal.c',
     'program/backup-restic.c', 'program/backup-restore.c', 'program/backup-save.c', 'program/backup-setup.c',
-    'program/backup-task.c', 'program/backup-view.c',
+    'program/backup-room.c', 'program/backup-task.c', 'program/backup-view.c',
     include_directories: [root_inc, include_directories('.')],
     dependencies: [cluster_resource_dep, cluster_mount_dep, cluster_protocol_dep, cluster_secret_dep, cluster_text_dep, json_glib_dep,
       sqlite_dep],

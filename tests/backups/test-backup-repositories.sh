@@ -113,8 +113,15 @@ try_verbs ()
 
 try_faults ()
 {
-  step "$release: a wrong password, and an absent repository"
+  local damaged
+
+  step "$release: a wrong password, a damaged snapshot and an absent repository"
   backup 7 'wrong password' list --repository="rest:http://127.0.0.1:8000/$group/" --password=@/etc/hostname
+  echo damaged >"$shared/damaged"
+  damaged=$shared/$vault/snapshots/$(sha256sum <"$shared/damaged" | cut -c 1-64)
+  mv "$shared/damaged" "$damaged"
+  backup 7 'cannot be read.*--id' restore "$group" /srv/wiki/index.html --to="/root/$group-older"
+  rm "$damaged"
   mv "$shared/$vault" "$shared/away"
   backup 7 'Is there a repository' run "$group"
   within 30 has_problem "$group-backup.*last backup has failed"

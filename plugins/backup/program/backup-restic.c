@@ -4,17 +4,15 @@
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
-#include <sys/statvfs.h>
 
 #include "backup-catalog.h"
 #include "backup-machine.h"
 #include "backup-restic.h"
+#include "backup-room.h"
 #include "cluster-excerpt.h"
 #include "cluster-secret.h"
 
-#define CACHE "/var/cache/cluster-backup"
 #define MANIFEST_FORMAT 1
-#define GIB ((guint64) 1 << 30)
 #define EXIT_INCOMPLETE 3
 #define COMPLAINT_BYTES_MAX 600
 /* restic waits for ever for a server that has stopped answering, and 0.18 tries a closed port for 15 minutes. */
@@ -87,7 +85,7 @@ build_environment (BackupTask *task, const char *password)
 {
   const char *fixed[][2] = {
     { "HOME", "/root" },
-    { "RESTIC_CACHE_DIR", CACHE },
+    { "RESTIC_CACHE_DIR", BACKUP_CACHE },
     { "RESTIC_PROGRESS_FPS", "1" },
     { "RESTIC_REPOSITORY", cluster_lookup_text (task->settings, "Repository") },
     { "RESTIC_PASSWORD", password },
@@ -250,45 +248,6 @@ check_forgotten (const Watch *watch, const char *const *ids, GError **error)
   return left != NULL;
 }
 
-/* The file with the size of the backup that this node has last made or measured. To measure one, restic reads all
- * its directories, which adds a sixth to the time of a restore. */
-static const char *
-get_size_path (BackupTask *task, const char *series)
-{
-  return backup_task_format (task, CACHE "/size-%08x", g_str_hash (series));
-}
-
-static GVariant *
-remember_size (BackupTask *task, const char *series, const char *id, double bytes, double files)
-{
-  GVariant *size = backup_task_hold (task, g_variant_new_parsed ("{'id': <%s>, 'bytes': <%t>, 'files': <%t>}", id,
-                                                                 (guint64) MAX (bytes, 0), (guint64) MAX (files, 0)));
-
-  backup_write_dictionary (get_size_path (task, series), size, NULL);
-  return size;
-}
-
-static gboolean
-check_size (BackupTask *task, GVariant *size, const char *directory, guint64 *bytes, GError **error)
-{
-  struct statvfs info;
-  guint64 needed, files = 0;
-
-  while (statvfs (directory, &info) != 0 && !g_str_equal (directory, "/"))
-    directory = backup_task_keep (task, g_path_get_dirname (directory));
-  *bytes = 0;
-  g_variant_lookup (size, "bytes", "t", bytes);
-  g_variant_lookup (size, "files", "t", &files);
-  /* The machine's other programs keep some room. */
-  needed = *bytes + files * info.f_frsize + MIN (info.f_blocks * info.f_frsize / 20, 10 * GIB);
-  return needed <= info.f_bavail * info.f_frsize
-         || backup_fail (
-           error, CLUSTER_ERROR_STORAGE_FULL,
-           _ ("The restore needs %s in %s, which has %s free. Free some space, or mount a larger file system there"),
-           backup_task_format_size (task, needed), directory,
-           backup_task_format_size (task, info.f_bavail * info.f_frsize));
-}
-
 /* Returns the name of the group in the repository, which a renamed group keeps. */
 static const char *
 get_saved_name (BackupTask *task)
@@ -296,6 +255,32 @@ get_saved_name (BackupTask *task)
   const char *series = cluster_lookup_text (task->settings, "Series");
 
   return *series != '\0' ? backup_task_keep (task, backup_series_dup_group (series)) : task->group;
+}
+
+/* restic leaves out a snapshot that it cannot read, and exits with 0. That one may be the newest. */
+static GVariant *
+list_backups (BackupTask *task, gboolean needs_all, GError **error)
+{
+  Watch watch = { task };
+  const char *json, *ids = "";
+  g_auto (GStrv) lines = NULL;
+
+  backup_task_show (task, _ ("Reading the repository"), -1);
+  json = run (&watch, CLUSTER_ARGV ("snapshots", "--json", "--no-lock"), error);
+  if (json == NULL || (*watch.complaint != '\0' && (ids = list_ids (task, "snapshots", error)) == NULL))
+    return NULL;
+  lines = g_strsplit (ids, "\n", -1);
+  for (char **id = lines; *id != NULL; id++)
+    if (strstr (json, *id) == NULL)
+      {
+        const char *message = backup_task_format (
+          task, _ ("The backup %.8s cannot be read (%s). Name another with --id"), *id, watch.complaint);
+
+        if (needs_all && !backup_fail (error, CLUSTER_ERROR_FAILED, "%s", message))
+          return NULL;
+        backup_task_add (task, "warnings", "%s", message);
+      }
+  return backup_task_hold (task, backup_catalog_read (json, get_saved_name (task), error));
 }
 
 GVariant *
@@ -330,17 +315,13 @@ backup_restic_run (BackupTask *task, const char *const *arguments, GError **erro
 GVariant *
 backup_restic_list (BackupTask *task, GError **error)
 {
-  const char *json;
-
-  backup_task_show (task, _ ("Reading the repository"), -1);
-  json = backup_restic_run (task, CLUSTER_ARGV ("snapshots", "--json", "--no-lock"), error);
-  return json != NULL ? backup_task_hold (task, backup_catalog_read (json, get_saved_name (task), error)) : NULL;
+  return list_backups (task, FALSE, error);
 }
 
 GVariant *
 backup_restic_choose (BackupTask *task, GError **error)
 {
-  GVariant *backups = backup_restic_list (task, error), *backup = NULL;
+  GVariant *backups = list_backups (task, *cluster_lookup_text (task->input, "id") == '\0', error), *backup = NULL;
   gint64 at = G_MAXINT64;
 
   g_variant_lookup (task->input, "at", "x", &at);
@@ -381,18 +362,18 @@ gboolean
 backup_restic_check_room (BackupTask *task, GVariant *backup, const char *directory, guint64 *bytes, GError **error)
 {
   const char *id = cluster_lookup_text (backup, "id"), *series = cluster_lookup_text (backup, "series"), *json;
-  GVariant *size = backup_task_hold (task, backup_read_dictionary (get_size_path (task, series), NULL));
+  GVariant *size = backup_room_recall (task, series);
 
   /* A backup counts each name of a hard link, so only a measurement refuses a restore. */
   if (size != NULL && g_str_has_prefix (id, cluster_lookup_text (size, "id"))
-      && check_size (task, size, directory, bytes, NULL))
+      && backup_room_check (task, size, directory, bytes, NULL))
     return TRUE;
   json = backup_restic_run (task, CLUSTER_ARGV ("stats", "--json", "--no-lock", id), error);
   if (json == NULL)
     return FALSE;
-  size = remember_size (task, series, id, backup_catalog_find_number (json, "total_size"),
-                        backup_catalog_find_number (json, "total_file_count"));
-  return check_size (task, size, directory, bytes, error);
+  size = backup_room_remember (task, series, id, backup_catalog_find_number (json, "total_size"),
+                               backup_catalog_find_number (json, "total_file_count"));
+  return backup_room_check (task, size, directory, bytes, error);
 }
 
 gboolean
@@ -434,9 +415,9 @@ backup_restic_save (BackupTask *task, const GPtrArray *paths, const char *parent
   g_variant_dict_insert (
     task->status, "read-files", "x",
     (gint64) (backup_catalog_find_number (tail, "files_new") + backup_catalog_find_number (tail, "files_changed")));
-  remember_size (task, cluster_lookup_text (task->settings, "Series"), *id,
-                 backup_catalog_find_number (tail, "total_bytes_processed"),
-                 backup_catalog_find_number (tail, "total_files_processed"));
+  backup_room_remember (task, cluster_lookup_text (task->settings, "Series"), *id,
+                        backup_catalog_find_number (tail, "total_bytes_processed"),
+                        backup_catalog_find_number (tail, "total_files_processed"));
   return TRUE;
 }
 
