@@ -176,7 +176,7 @@ step "the whole group returns to its backup, and the later files are kept"
 on n1 sh -ec 'echo second >/srv/wiki/index.html; mariadb -e "delete from wiki.pages; delete from wiki.numbers"'
 says n2 6 'Its present files are kept' backup restore wiki
 says n2 0 'is online with the data' backup restore wiki --yes
-[ "$(rows n1) $(on n1 sh -c 'cat /srv/wiki/index.html /srv/wiki.before-restore-*/index.html' | xargs)" = "2 first second" ] || wrong "other data"
+[ "$(rows n1) $(on n1 sh -c 'cat /srv/wiki/index.html /srv/wiki.before-cluster-restore-*/index.html' | xargs)" = "2 first second" ] || wrong "other data"
 has_rows n1 mariadb wal journal
 [ "$(on n1 sh -c 'cat /var/lib/mysql/notes; mariadb -N -ueditor -ppen wiki -e "select count(*) from few; call one;
   select event_name from information_schema.events"' | xargs)" = "kept 2 1 nightly" ] || wrong "the dump lacks something"
@@ -207,7 +207,7 @@ says n1 0 'read its tables: /srv/shop/data' backup test shop
 on n1 sh -c "echo later >/srv/shop/later; $(client_of shop) -c 'drop table numbers'; $(client_of redis) flushall"
 says n1 0 'is online with the data' backup restore shop --yes
 has_rows n1 shop redis
-on n1 sh -ec '[ ! -e /srv/shop/later ]; grep later /srv/shop.before-restore-*/later; cluster offline shop'
+on n1 sh -ec '[ ! -e /srv/shop/later ]; grep later /srv/shop.before-cluster-restore-*/later; cluster offline shop'
 
 step "replicated PostgreSQL is dumped on its primary"
 on n1 cluster group create db --template=postgresql-replicated --set=address=10.77.1.102
@@ -226,7 +226,8 @@ on "$(owner_of n1 db)" sh -c "$(client_of db) -c 'delete from numbers'"
 kept () { on "$1" sh -c "find /var/lib/postgresql/$version -maxdepth 1 -name 'main.*' | wc -l"; }
 expected="$(($(kept n1) + 1)) $(($(kept n2) + 1))"
 says n1 0 'is online with the data' backup restore db --yes
-within 120 on n1 sh -c 'cluster online db | grep "(replica)"'
+within 120 on n1 sh -c 'cluster status | grep "1 usable replica"'
+is_not_listed 'before-cluster-restore' || wrong "the kept files count as the application's data"
 has_rows n1 db
 has_rows n2 db
 [ "$(kept n1) $(kept n2)" = "$expected" ] || wrong "a node has not kept its data"
@@ -268,7 +269,7 @@ has_rows n3 mariadb wal journal
 step "it fills a disk only if that is empty, and loads the dump of a replicated database"
 restore=(backup restore --repository=/srv/vault/shop --password=@/root/password --yes)
 says n3 5 'has files, which may be newer.*cluster backup restore shop' "${restore[@]}"
-on n3 sh -ec "[ ! -e /srv/shop.before-restore-* ]; cluster offline shop; cluster group delete shop --destroy --yes; mkfs.ext4 -qF $device"
+on n3 sh -ec "[ ! -e /srv/shop.before-cluster-restore-* ]; cluster offline shop; cluster group delete shop --destroy --yes; mkfs.ext4 -qF $device"
 says n3 0 'is online with the data' "${restore[@]}"
 has_rows n3 shop redis
 says n3 0 'is online with the data' backup restore --repository=/srv/vault/db --password=@/root/password --address=10.77.1.104 --yes

@@ -129,7 +129,7 @@ check_directories (BackupRestore *self, GVariant *present, GError **error)
 static const char *
 get_suffix (BackupRestore *self)
 {
-  return backup_task_format (self->task, ".before-restore-%s", self->stamp);
+  return backup_task_format (self->task, ".before-cluster-restore-%s", self->stamp);
 }
 
 /* Returns the command that restores this backup, once the group exists. */
@@ -244,34 +244,50 @@ plan_data (BackupRestore *self, GVariant *group, GError **error)
          || ((present == NULL || check_directories (self, present, error)) && plan_volume (self, present, error));
 }
 
-/* The other nodes set their data aside, and copy this node's. */
+/* Applies @verb of the replicated database of @dump to @node. */
+static gboolean
+control_database (BackupTask *task, GVariant *dump, const char *verb, GVariant *node, GError **error)
+{
+  GVariant *resource = backup_bus_find (task, "Resource", "Name", cluster_lookup_text (dump, "resource"));
+
+  if (resource == NULL)
+    return backup_fail (error, CLUSTER_ERROR_CONFLICT, _ ("Group “%s” has changed. Repeat the command"), task->group);
+  return backup_bus_call (task, backup_bus_get_path (resource, "path"), "Resource", "Control",
+                          g_variant_new_parsed ("(%s, {'node': <%s>}, {'node': <%o>})", verb,
+                                                cluster_lookup_text (node, "Name"),
+                                                backup_bus_get_path (backup_bus_get_local_node (task), "path")),
+                          error)
+         != NULL;
+}
+
 static gboolean
 install_dumps (BackupRestore *self, GError **error)
 {
   BackupTask *task = self->task;
-  GVariant *here = backup_bus_get_local_node (task);
 
   BACKUP_EACH_ENTRY (dump, task, self->manifest, "dumps")
   {
-    GVariant *resource = backup_bus_find (task, "Resource", "Name", cluster_lookup_text (*dump, "resource"));
     const char *data =
       backup_task_format (task, "%s" BACKUP_CONTENTS "/%s.data", self->root, cluster_lookup_text (*dump, "file"));
 
-    if (resource == NULL)
-      return backup_fail (error, CLUSTER_ERROR_CONFLICT, _ ("Group “%s” has changed. Repeat the command"), task->group);
     if (!backup_task_call (task,
                            CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "install", data,
                                          cluster_lookup_text (*dump, "instance"), get_suffix (self)),
                            error)
-        || backup_bus_call (task, backup_bus_get_path (resource, "path"), "Resource", "Control",
-                            g_variant_new_parsed ("('force-promote', {'node': <%s>}, {'node': <%o>})",
-                                                  cluster_lookup_text (here, "Name"),
-                                                  backup_bus_get_path (here, "path")),
-                            error)
-             == NULL)
+        || !control_database (task, *dump, "force-promote", backup_bus_get_local_node (task), error))
       return FALSE;
   }
   return TRUE;
+}
+
+/* The other nodes set their data aside, and copy this node's. The database refuses the primary and a node without an
+ * instance, and reports a replica that remains with its command. */
+static void
+rebuild_replicas (BackupRestore *self)
+{
+  BACKUP_EACH_ENTRY (dump, self->task, self->manifest, "dumps")
+  BACKUP_EACH_ENTRY (node, self->task, self->task->objects, "Node")
+  control_database (self->task, *dump, "rebuild", *node, NULL);
 }
 
 static GVariant *
@@ -422,6 +438,8 @@ carry_out (BackupRestore *self, GVariant *group, const char *definition, GError 
       retreat (self, before, error);
       return FALSE;
     }
+  if (is_online && definition == NULL)
+    rebuild_replicas (self);
   if (has_volume (self))
     set_volume (task, backup_task_hold (task, g_variant_new ("a{sv}", NULL)), NULL);
   if (is_new && backup_bus_load (task, NULL))
