@@ -52,6 +52,15 @@ cli_backup_find_resource (CliModel *model, const CliObject *group)
   return cluster_backup_find_resource (cli_object_get (group, "Resources"), look_up, model);
 }
 
+/* The next command should see the result in the figures and problems. They follow by themselves if this fails. */
+static void
+update_health (CliContext *context, const CliObject *resource, const char *node_path)
+{
+  G_GNUC_UNUSED g_autoptr (GVariant) reply =
+    cli_context_call (context, resource->path, resource->kind->name, "Control",
+                      g_variant_new_parsed ("('update', @a{sv} {}, {'node': <%o>})", node_path), "(a{sv})", NULL);
+}
+
 GVariant *
 cli_backup_job_run (CliContext *context,
                     const CliObject *group,
@@ -87,6 +96,9 @@ cli_backup_job_run (CliContext *context,
           cli_adopt_show_progress (context, NULL, -1, &shown);
           if (cause != NULL)
             g_propagate_error (error, g_steal_pointer (&cause));
+          else if (resource != NULL && !cluster_lookup_flag (input, "plan")
+                   && (g_str_equal (verb, "run") || g_str_equal (verb, "test")))
+            update_health (context, resource, node_path);
           return g_steal_pointer (&status);
         }
       if (status == NULL)

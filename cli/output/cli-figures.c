@@ -122,6 +122,29 @@ add_volume (GPtrArray *words, GVariantDict *figures)
     g_variant_dict_remove (figures, details[i]);
 }
 
+/* `cluster backup list` has the details, and a failure is a problem. */
+static void
+add_backup (GPtrArray *words, GVariantDict *figures)
+{
+  static const char *const details[] = { "backup-seconds",  "backup-bytes",  "next-backup-at", "last-test-at",
+                                         "restore-seconds", "backup-failed", "backup-overdue", "test-failed" };
+  g_autoptr (GDateTime) time = NULL;
+  g_autofree char *text = NULL;
+  gboolean is_external;
+  guint64 seconds;
+
+  if (!take (figures, "backup-external", "b", &is_external))
+    return;
+  if (take (figures, "last-backup-at", "t", &seconds)
+      && (time = g_date_time_new_from_unix_local ((gint64) seconds)) != NULL)
+    text = g_date_time_format (time, "%F %R");
+  g_ptr_array_add (words, is_external    ? g_strdup (_ ("another tool makes the backups"))
+                          : text != NULL ? g_strdup_printf (_ ("last backup %s"), text)
+                                         : g_strdup (_ ("no backup yet")));
+  for (guint i = 0; i < G_N_ELEMENTS (details); i++)
+    g_variant_dict_remove (figures, details[i]);
+}
+
 static char *
 describe (CliModel *model, GVariant *figures)
 {
@@ -134,6 +157,7 @@ describe (CliModel *model, GVariant *figures)
   add_replication (words, rest);
   add_guest (words, rest);
   add_volume (words, rest);
+  add_backup (words, rest);
   g_variant_dict_remove (rest, "process-id");
   for (g_variant_iter_init (&iter, figures); g_variant_iter_loop (&iter, "{&sv}", &name, &value);)
     if (g_variant_dict_contains (rest, name))

@@ -9,6 +9,7 @@
 #define HOUR ((gint64) 3600)
 /* A run that was due may begin this late before it is a problem. */
 #define GRACE (6 * HOUR)
+#define SHRINKAGE 10
 
 static const struct
 {
@@ -27,7 +28,7 @@ static const struct
 } numbers[] = {
   { "started", offsetof (BackupRun, started) },     { "ended", offsetof (BackupRun, ended) },
   { "succeeded", offsetof (BackupRun, succeeded) }, { "seconds", offsetof (BackupRun, seconds) },
-  { "bytes", offsetof (BackupRun, bytes) },
+  { "bytes", offsetof (BackupRun, bytes) },         { "earlier-bytes", offsetof (BackupRun, earlier_bytes) },
 };
 
 static void
@@ -101,6 +102,12 @@ backup_record_write (const BackupRecord *self)
 }
 
 gboolean
+backup_run_has_shrunk (const BackupRun *self)
+{
+  return self->bytes < self->earlier_bytes / SHRINKAGE;
+}
+
+gboolean
 backup_run_is_open (const BackupRun *self)
 {
   return self->started != 0 && self->ended == 0;
@@ -122,13 +129,14 @@ backup_run_end (BackupRun *self, GVariant *status, gint64 now)
   if (status == NULL)
     {
       self->was_interrupted = TRUE;
-      copy_text (self->error, sizeof self->error, _ ("It was interrupted, because the group has left its node"));
+      copy_text (self->error, sizeof self->error, _ ("It was interrupted by a move, or by the failure of its node"));
       return;
     }
   read_messages (self, status);
   if (*self->error != '\0')
     return;
   self->succeeded = self->started;
+  self->earlier_bytes = self->bytes;
   g_variant_lookup (status, "seconds", "x", &self->seconds);
   g_variant_lookup (status, "bytes", "x", &self->bytes);
 }

@@ -26,6 +26,7 @@ typedef struct
   gint64 succeeded;  /* when the last good one began */
   gint64 seconds;    /* how long that backup took, or a real restore would */
   gint64 bytes;
+  gint64 earlier_bytes; /* of the good one before it */
 } BackupRun;
 
 typedef struct
@@ -46,6 +47,8 @@ void backup_record_read (BackupRecord *self, GVariant *state, guint repository, 
 /* Returns a floating a{sv}. */
 GVariant *backup_record_write (const BackupRecord *self);
 
+/* Whether the last backup is so much smaller that data may have been missing. */
+gboolean backup_run_has_shrunk (const BackupRun *self);
 gboolean backup_run_is_open (const BackupRun *self);
 void backup_run_begin (BackupRun *self, const char *job, gint64 now);
 /* @status is that of its job, or NULL if this node has no such job. */

@@ -238,6 +238,8 @@ report (BackupSchedule *self, GVariant *progress)
   const BackupRun *backup = &self->record.runs[BACKUP_KIND_SAVE], *test = &self->record.runs[BACKUP_KIND_TEST];
   g_autofree char *group = cluster_shell_quote (cluster_resource_get_group_name (self->resource));
   g_autofree char *keep = cluster_resource_dup_string (self->resource, "Keep");
+  g_autofree char *size = g_format_size_full ((guint64) backup->bytes, G_FORMAT_SIZE_IEC_UNITS);
+  g_autofree char *earlier_size = g_format_size_full ((guint64) backup->earlier_bytes, G_FORMAT_SIZE_IEC_UNITS);
   gboolean saves = makes (self, BACKUP_KIND_SAVE), tests = makes (self, BACKUP_KIND_TEST);
   gboolean is_overdue = backup_record_is_overdue (&self->record, get_now (), find_next, self);
 
@@ -247,6 +249,9 @@ report (BackupSchedule *self, GVariant *progress)
   set_problem (self, "backup-overdue", is_overdue, "run", "%s", _ ("The backup is overdue"));
   set_problem (self, "backup-upkeep", tests && *backup->warning != '\0' && g_strcmp0 (keep, "all") != 0, NULL, "%s",
                backup->warning);
+  set_problem (self, "backup-shrunk", tests && backup_run_has_shrunk (backup), "run",
+               _ ("The last backup has only %s, and the one before it has %s. Check that no data or disk is missing"),
+               size, earlier_size);
   set_problem (self, "backup-schedule", self->schedule_error != NULL, NULL, _ ("The schedule cannot be followed: %s"),
                self->schedule_error);
   set_problem (self, "test-failed", tests && *test->error != '\0', "test",
@@ -355,6 +360,18 @@ backup_schedule_set_online (BackupSchedule *self, gboolean is_online)
   self->is_online = is_online;
   self->look_at = is_online ? g_get_monotonic_time () + SETTLE : 0;
   g_cond_signal (&self->wake);
+}
+
+void
+backup_schedule_update (BackupSchedule *self)
+{
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  g_autoptr (GVariant) progress = NULL;
+
+  if (!self->is_loaded)
+    return;
+  follow (self, &progress);
+  report (self, progress);
 }
 
 char *

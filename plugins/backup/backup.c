@@ -102,6 +102,12 @@ control_resource (ClusterResource *resource, const char *verb, GVariant *input, 
   if (g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
     return cluster_hand_back_add (output, "warnings", "%s",
                                   _ ("No further backups are made. The repository stays as it is"));
+  if (g_str_equal (verb, "update"))
+    {
+      backup_schedule_update (cluster_resource_get_instance (resource));
+      *output = g_variant_new ("a{sv}", NULL);
+      return CLUSTER_RESOURCE_DONE;
+    }
   for (guint kind = 0; kind < BACKUP_N_KINDS; kind++)
     if (g_str_equal (verb, backup_kind_get_verb (kind)) && !cluster_lookup_flag (input, "plan"))
       {

@@ -98,6 +98,7 @@ try_verbs ()
   set_up plain 8000
   on n1 cluster resource set "$group-backup" 'Exclude=manifest,*.tmp'
   saves_quietly
+  on n1 cluster status | grep -E "n1: last backup [-0-9]+ [0-9:]+$"
   backup 0 '"unchanged_files":2[,}]' run "$group" --json
   backup 0 "($group\.[0-9a-f]{6} complete.*){2}" list "$group"
   backup 0 '6 bytes [^/]*/srv/wiki/index.html' files "$group" /srv/wiki
@@ -109,23 +110,50 @@ try_verbs ()
   # Without its cache, the node measures the backup.
   on n1 rm -r /var/cache/cluster-backup
   backup 0 "verified ${BASH_REMATCH[1]} from .*The backup works" test "$group"
+  backup 0 '/srv/wiki/index.html' files "$group" /srv/wiki
+  backup 0 'are set up' set "$group" --path=/etc/hostname --env=A=1 --env=B=1
+  backup 0 'are set up' set "$group" --env=B=2
+  backup 0 '^[^/]*/etc/hostname /srv/wiki .* 1 2 $' exec "$group" -- sh -c 'echo $CLUSTER_BACKUP_PATHS $A $B'
+}
+
+try_shrinkage ()
+{
+  step "$release: the data disappears"
+  on n1 dd if=/dev/zero of=/srv/wiki/large bs=1M count=1 status=none
+  saves_quietly
+  lacks_problem 'has only' || wrong "growth is a problem"
+  on n1 rm /srv/wiki/large
+  saves_quietly
+  has_problem 'has only [0-9.]+.KiB, and the one before it has 1.0.MiB' || wrong "the loss is no problem"
+  saves_quietly
+  lacks_problem 'has only' || wrong "the problem stays"
 }
 
 try_faults ()
 {
-  local damaged
+  local damaged pack packs
 
   step "$release: a wrong password, a damaged snapshot and an absent repository"
   backup 7 'wrong password' list --repository="rest:http://127.0.0.1:8000/$group/" --password=@/etc/hostname
-  echo damaged >"$shared/damaged"
+  head -c 300 /dev/urandom >"$shared/damaged"
   damaged=$shared/$vault/snapshots/$(sha256sum <"$shared/damaged" | cut -c 1-64)
   mv "$shared/damaged" "$damaged"
   backup 7 'cannot be read.*--id' restore "$group" /srv/wiki/index.html --to="/root/$group-older"
   rm "$damaged"
   mv "$shared/$vault" "$shared/away"
   backup 7 'Is there a repository' run "$group"
-  within 30 has_problem "$group-backup.*last backup has failed"
+  has_problem "$group-backup.*last backup has failed" || wrong "the problem comes later than the result"
+  backup 7 'cannot be opened.*If it is lost' set "$group" --schedule=yearly
+  [ ! -e "$shared/$vault" ] || wrong "a new repository was created"
   mv "$shared/away" "$shared/$vault"
+  # The node's cache has the directories intact.
+  packs=$(on n1 find "/var/cache/cluster-backup" -path '*/data/*' -type f -printf '%f\n')
+  [ -n "$packs" ] || wrong "the cache has no directories"
+  cp -a "$shared/$vault/data" "$shared/intact"
+  for pack in $packs; do dd if=/dev/zero of="$shared/$vault/data/${pack:0:2}/$pack" bs=4k count=1 conv=notrunc status=none; done
+  backup 7 restic test "$group"
+  cp -aT "$shared/intact" "$shared/$vault/data"
+  rm -r "$shared/intact"
   on n1 systemctl stop plain
   backup 7 'connection refused' run "$group"
   serve plain 8000
@@ -207,5 +235,6 @@ for release in "${releases[@]}"; do
   try_verbs
   try_faults
   try_locks
+  try_shrinkage
   try_append_only
 done

@@ -131,11 +131,11 @@ fail_for_none (GVariant *backups, const char *id, GError **error)
 {
   if (*id != '\0')
     return backup_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                        _ ("There is no backup “%s”. To list them, run: cluster backup list"), id);
+                        _ ("There is no backup “%s”. To list them, run: cluster backup list GROUP"), id);
   if (g_variant_n_children (backups) == 0)
     return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, "%s", _ ("The repository has no backup of this group"));
   return backup_fail (error, CLUSTER_ERROR_NOT_FOUND, "%s",
-                      _ ("No complete backup is that old. To list them, run: cluster backup list"));
+                      _ ("No complete backup is that old. To list them, run: cluster backup list GROUP"));
 }
 
 GVariant *

@@ -83,9 +83,12 @@ on_tick (int pid, guint waited_ms, gpointer data)
 static GStrv
 build_environment (BackupTask *task, const char *password)
 {
+  /* A new cluster has no cache, and this one could hide damage in the repository from a rehearsal. */
+  const char *cache =
+    g_str_equal (task->verb, "test") ? backup_task_format (task, "%s/.cache", task->scratch) : BACKUP_CACHE;
   const char *fixed[][2] = {
     { "HOME", "/root" },
-    { "RESTIC_CACHE_DIR", BACKUP_CACHE },
+    { "RESTIC_CACHE_DIR", cache },
     { "RESTIC_PROGRESS_FPS", "1" },
     { "RESTIC_REPOSITORY", cluster_lookup_text (task->settings, "Repository") },
     { "RESTIC_PASSWORD", password },

@@ -134,6 +134,12 @@ backup_setup_make_password (BackupTask *task, GError **error)
   return password;
 }
 
+static gboolean
+differs (BackupTask *task, GVariant *before, const char *key)
+{
+  return !g_str_equal (cluster_lookup_text (before, key), cluster_lookup_text (task->settings, key));
+}
+
 /* The old password stays valid, because earlier copies of it must still open the repository. */
 static gboolean
 add_password (BackupTask *task, GVariant *before, GError **error)
@@ -158,15 +164,21 @@ open_repository (BackupTask *task, GVariant *before, GError **error)
 {
   const char *password = cluster_lookup_text (task->settings, "Password");
   gboolean is_generated = *password == '\0';
+  gboolean is_known =
+    !is_generated && *cluster_lookup_text (before, "Series") != '\0' && !differs (task, before, "Repository");
   g_autoptr (GError) cause = NULL, second = NULL;
 
   backup_task_show (task, _ ("Opening the repository"), -1);
   if (!is_generated && backup_restic_run (task, CLUSTER_ARGV ("cat", "config", "--no-lock"), &cause) != NULL)
     return TRUE;
-  if (!is_generated
-      && g_str_equal (cluster_lookup_text (before, "Repository"), cluster_lookup_text (task->settings, "Repository"))
-      && !g_str_equal (password, cluster_lookup_text (before, "Password")) && add_password (task, before, NULL))
+  if (is_known && differs (task, before, "Password") && add_password (task, before, NULL))
     return TRUE;
+  /* Its disk may only be unmounted, and would hide a new repository when it returns. */
+  if (is_known)
+    return backup_fail (
+      error, CLUSTER_ERROR_FAILED,
+      _ ("The repository cannot be opened: %s. If it is lost, delete the resource “%s”, and set up the backups again"),
+      cause->message, task->resource);
   if (is_generated && (password = backup_setup_make_password (task, error)) == NULL)
     return FALSE;
   task->settings = backup_task_merge (task, task->settings, g_variant_new_parsed ("{'Password': <%s>}", password));
@@ -198,10 +210,26 @@ try_from (BackupTask *task, GVariant *node)
       cluster_lookup_text (node, "Name"), status != NULL ? cluster_lookup_text (status, "error") : error->message);
 }
 
-static gboolean
-differs (BackupTask *task, GVariant *before, const char *key)
+/* The options --path and --env add to the list @key. A variable replaces the one with its name. */
+static void
+keep_entries (BackupTask *task, GVariant *before, const char *key, const char *name_end)
 {
-  return !g_str_equal (cluster_lookup_text (before, key), cluster_lookup_text (task->settings, key));
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  const char **given = backup_task_list_texts (task, task->settings, key);
+  g_auto (GStrv) all = NULL;
+
+  BACKUP_EACH_TEXT (old, task, before, key)
+  {
+    gboolean is_replaced = FALSE;
+
+    for (guint i = 0; given[i] != NULL; i++)
+      is_replaced |= strncmp (*old, given[i], strcspn (*old, name_end) + 1) == 0;
+    if (!is_replaced)
+      g_strv_builder_add (builder, *old);
+  }
+  g_strv_builder_addv (builder, given);
+  all = g_strv_builder_end (builder);
+  task->settings = backup_task_merge (task, task->settings, g_variant_new_parsed ("{%s: <%^as>}", key, all));
 }
 
 /* Only what has changed is stored, so that a password "secret:NAME" stays in its file. */
@@ -264,6 +292,9 @@ backup_setup_set (BackupTask *task, GError **error)
   gboolean is_external, has_command, has_restic;
 
   task->settings = backup_restic_apply_input (task);
+  keep_entries (task, before, "Paths", "");
+  if (!differs (task, before, "Repository"))
+    keep_entries (task, before, "Environment", "=");
   is_external = cluster_lookup_flag (task->settings, "External");
   has_command = !is_external && *cluster_lookup_text (task->settings, "Command") != '\0';
   has_restic = !is_external && !has_command && *cluster_lookup_text (task->settings, "Repository") != '\0';
