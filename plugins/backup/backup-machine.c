@@ -65,6 +65,28 @@ backup_machine_list_accounts (void)
   return g_variant_builder_end (&accounts);
 }
 
+/* A line is like "ExecStart={ path=/bin/sh ; argv[]=/bin/sh /opt/run.sh ; ... }". */
+GStrv
+backup_machine_list_programs (const char *unit)
+{
+  g_auto (GStrv) lines = read_lines (CLUSTER_ARGV (
+    "systemctl", "show",
+    "--property=ExecCondition,ExecStartPre,ExecStart,ExecStartPost,ExecReload,ExecStop,ExecStopPost", "--", unit));
+  g_autoptr (GStrvBuilder) programs = g_strv_builder_new ();
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_auto (GStrv) words = g_regex_split_simple ("^\\w+={ path=(.*?) ; |[\\s;&|'\"=]+", lines[i], 0, 0);
+
+      for (char **word = words; *word != NULL; word++)
+        if (**word == '/'
+            && (g_file_test (*word, G_FILE_TEST_IS_EXECUTABLE)
+                || g_regex_match_simple ("\\.(sh|py|pl|rb|php|[cm]?js|jar)$", *word, 0, 0)))
+          g_strv_builder_add (programs, *word);
+    }
+  return g_strv_builder_end (programs);
+}
+
 gboolean
 backup_machine_has_program (const char *name)
 {

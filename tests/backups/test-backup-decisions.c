@@ -8,6 +8,8 @@
 #include "backup-databases.h"
 #include "backup-definition.h"
 #include "backup-install.h"
+#include "backup-owners.h"
+#include "backup-packaged.h"
 #include "backup-record.h"
 #include "backup-verbs.h"
 #include "cluster-lookup.h"
@@ -184,6 +186,43 @@ START_TEST (a_snapshot_leaves_room_in_the_pool)
 }
 END_TEST
 
+static const struct
+{
+  const char *first, *second, *commands[2];
+} lacks[] = {
+  { "{}",
+    "{}",
+    { "groupadd --gid 1002 hr; useradd --system --uid 999 --user-group app; useradd --uid 1001 --user-group key",
+      "groupadd --gid 1002 hr; useradd --system --uid 999 --user-group app" } },
+  { "{'user:key': 7, 'group:x': 1002, 'user:x': 998}",
+    "{'user:y': 999, 'group:y': 1000, 'group:app': 5}",
+    { "groupadd --gid 1001 hr; useradd --system --uid 997 --user-group app",
+      "groupadd --gid 1001 hr; useradd --system --uid 997 --gid app app" } },
+  { "{'user:key': 7, 'user:app': 500}",
+    "{'user:y': 500, 'group:hr': 2000}",
+    { "groupadd --gid 2000 hr; usermod --uid 999 app", "useradd --system --uid 999 --user-group app" } },
+  { "{'user:key': 7, 'user:app': 500, 'group:hr': 9}", "{'user:app': 500, 'group:hr': 9}", { NULL, NULL } },
+};
+
+static GVariant *
+parse_accounts (BackupTask *task, const char *text)
+{
+  return backup_task_hold (task, g_variant_parse (G_VARIANT_TYPE ("a{su}"), text, NULL, NULL, NULL));
+}
+
+START_TEST (suggested_ids_are_free_on_both_nodes)
+{
+  g_autoptr (BackupTask) task = backup_task_new ("job", "/nonexistent", g_variant_new ("a{sv}", NULL));
+  GVariant *nodes[] = { parse_accounts (task, lacks[_i].first), parse_accounts (task, lacks[_i].second), NULL };
+  const char **commands =
+    backup_owners_suggest (task, parse_accounts (task, "{'user:app': 999, 'user:key': 1001, 'group:hr': 1002}"), nodes,
+                           CLUSTER_ARGV ("user:key"), CLUSTER_ARGV ("user:app", "group:hr"));
+
+  ck_assert_pstr_eq (commands[0], lacks[_i].commands[0]);
+  ck_assert_pstr_eq (commands[1], lacks[_i].commands[1]);
+}
+END_TEST
+
 static char *place;
 static const char *database_program;
 
@@ -272,6 +311,45 @@ START_TEST (a_failed_restore_returns_the_local_data)
 }
 END_TEST
 
+/* anna and bob have exchanged their IDs, carl is missing, and 1004 and 1005 had no name. */
+START_TEST (owners_and_acls_are_mapped_by_name)
+{
+  g_autoptr (BackupTask) task = backup_task_new ("job", place, g_variant_new ("a{sv}", NULL));
+  g_autoptr (GHashTable) ids = backup_owners_new_set ();
+  GVariant *then = parse_accounts (task, "{'user:anna': 1001, 'user:bob': 1002, 'user:carl': 1003, 'group:hr': 1002}");
+  GVariant *now = parse_accounts (task, "{'user:anna': 1002, 'user:bob': 1001, 'user:x': 1004, 'group:hr': 2000}");
+
+  shell (task, "mkdir d; touch a c e f; ln a b; chown 1001:1002 a; chmod 4750 a; chown 1003 c; chown 1004 e; "
+               "chown 1005 f; setfacl -m u:1001:r,u:1002:w,d:g:1002:rwx d");
+  backup_owners_scan (task, place, ids);
+  ck_assert_str_eq (backup_task_keep (task, g_strjoinv (" ", (char **) backup_owners_name (task, ids, then))),
+                    "group:hr user:anna user:bob user:carl");
+  ck_assert (backup_owners_map (task, place, ids, then, now, NULL, NULL));
+  ck_assert_str_eq (shell (task, "stat -c %u:%g:%a b; stat -c %u c e f; getfacl -ncE d | grep '[0-9]'"),
+                    "1002:2000:4750\n60578\n60579\n1005\nuser:1001:-w-\nuser:1002:r--\ndefault:group:2000:rwx");
+}
+END_TEST
+
+START_TEST (unchanged_files_of_packages_are_recognized)
+{
+  g_autoptr (BackupTask) task = backup_task_new ("job", place, g_variant_new ("a{sv}", NULL));
+  g_autoptr (GHashTable) packaged = NULL;
+  g_autoptr (GString) found = g_string_new (NULL);
+
+  shell (
+    task,
+    "mkdir -p dpkg/info ucf; for name in a b c d e f; do echo $name >$name; done; ln -s a g; "
+    "printf \"$PWD/%s\\n\" a b c d g >dpkg/info/p.list; md5sum $PWD/a $PWD/b | sed 's, /, ,' >dpkg/info/p.md5sums; "
+    "md5sum $PWD/c $PWD/d | awk '{ print \"\", $2, $1 }' >dpkg/status; md5sum $PWD/e >ucf/hashfile; "
+    "echo edit | tee b >d");
+  packaged = backup_packaged_read (place);
+  for (const char *name = "abcdefg"; *name != '\0'; name++)
+    g_string_append_c (found,
+                       "SEP"[backup_packaged_get_origin (packaged, backup_task_format (task, "%s/%c", place, *name))]);
+  ck_assert_str_eq (found->str, "PEPEPSP");
+}
+END_TEST
+
 /* The names say nothing. */
 START_TEST (databases_are_recognized)
 {
@@ -323,6 +401,12 @@ create_file_cases (void)
     tcase_add_loop_test (cases, restored_files_choose_no_program_for_root, 0, G_N_ELEMENTS (refusals));
   else
     g_print ("Skipped restored_files_choose_no_program_for_root: it needs user namespaces\n");
+  if (geteuid () == 0
+      && cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("setfacl", "--version") }, 30000, NULL, NULL))
+    tcase_add_test (cases, owners_and_acls_are_mapped_by_name);
+  else
+    g_print ("Skipped owners_and_acls_are_mapped_by_name: it needs root and setfacl\n");
+  tcase_add_test (cases, unchanged_files_of_packages_are_recognized);
   tcase_add_test (cases, restored_files_follow_no_link);
   tcase_add_test (cases, a_failed_restore_returns_the_local_data);
   tcase_add_test (cases, databases_are_recognized);
@@ -346,6 +430,7 @@ main (int argc, char **argv)
   tcase_add_test (cases, a_damaged_list_is_no_empty_repository);
   tcase_add_test (cases, a_definition_loses_what_names_the_old_machines);
   tcase_add_test (cases, a_snapshot_leaves_room_in_the_pool);
+  tcase_add_loop_test (cases, suggested_ids_are_free_on_both_nodes, 0, G_N_ELEMENTS (lacks));
   suite_add_tcase (suite, cases);
   database_program = program;
   suite_add_tcase (suite, create_file_cases ());

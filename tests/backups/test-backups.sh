@@ -11,7 +11,7 @@ set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")/../lab
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
-for program in busybox curl mariadbd pg_lsclusters redis-server restic sqlite3 sshd; do
+for program in busybox curl mariadbd pg_lsclusters redis-server restic setfacl sqlite3 sshd; do
   command -v $program >/dev/null || { echo "needs $program"; exit 77; }
 done
 vault=sftp:10.77.1.3:/srv/vault
@@ -89,15 +89,18 @@ on n1 cluster cluster set Detection=relaxed --yes
 cp "$here/../backups/commit-rows.sh" "$shared"
 download_package cron-daemon-common
 download_package cron
-for node in n1 n2 n3; do
-  on $node sh -c 'for name in cron-daemon-common cron; do dpkg --no-triggers --install /shared/${name}_*.deb >/dev/null; done'
-done
+install_cron () { on "$1" sh -c 'for name in cron-daemon-common cron; do dpkg --no-triggers --install /shared/${name}_*.deb >/dev/null; done'; }
+install_cron n1
+install_cron n2
 on n3 systemctl start ssh
 on n1 sh -ec 'useradd --system --user-group wiki; mkdir /srv/wiki /etc/wiki; echo "# mine" >/etc/wiki/wiki.conf
   echo first >/srv/wiki/index.html; echo odd >"/srv/wiki/a [1]*.png"; chown -R wiki: /srv/wiki
   printf "%s\n" [Service] User=wiki "ExecStart=/bin/busybox httpd -f -p 8001 -h /srv/wiki -c /etc/wiki/wiki.conf" \
     [Install] WantedBy=multi-user.target >/etc/systemd/system/wiki.service
-  printf "%s\n" SECRET=x "17 3 * * * find /srv/wiki -name old" | crontab -u wiki -
+  echo "# tidy" | install /dev/stdin /usr/local/bin/wiki-tidy
+  groupadd --gid=3002 hr; useradd --uid=3001 --no-user-group anna; install -d -o anna /srv/wiki/staff
+  setfacl -m g:hr:rwx,d:g:hr:rwx,u:3003:r /srv/wiki/staff
+  printf "%s\n" SECRET=x "17 3 * * * find /srv/wiki -name old | /usr/local/bin/wiki-tidy" | crontab -u wiki -
   systemctl enable --now wiki cron mariadb
   mariadb -e "create database wiki; create table wiki.pages (number int); insert into wiki.pages values (1), (2)"
   mariadb wiki -e "create table numbers (n int primary key); create user editor identified by \"pen\"; grant all on wiki.* to editor;
@@ -253,12 +256,24 @@ step "after a fire, a new cluster needs the repository and its password"
 "$lab" kill n1 n2
 on n3 cluster create new --address=10.77.1.3
 within 60 node_is n3 n3 up
-on n3 sh -ec "echo $password >/root/password; systemctl start cron mariadb"
+on n3 sh -ec "echo $password >/root/password; systemctl start mariadb"
+on n3 sh -ec 'groupadd --gid=3002 guests; for id in 3001 3003; do useradd --uid=$id --gid=guests guest$id; done
+  echo "# other" >/usr/local/bin/wiki-tidy; echo "# new" >>/etc/mysql/mariadb.cnf'
+access () { on n3 getfacl -pE "$1" | grep -E 'owner|^[a-z:]+:[a-z0-9]+:' | grep -v '::' | xargs; }
 restore=(backup restore --repository=/srv/vault/wiki --password=@/root/password --yes)
-says n3 5 'n3] useradd.* wiki' "${restore[@]}"
-on n3 useradd --uid=4321 --user-group wiki
+says n3 0 'user:anna of the backup is no account here' "${restore[@]:0:2}" wiki /srv/wiki/staff "${restore[@]:2}" --to=/root/found
+[ "$(access /root/found/staff)" = "# owner: 60579 user:60580:r-- group:60578:rwx default:group:60578:rwx" ] || wrong "a stranger has the files"
+says n3 5 'n3] apt install cron' "${restore[@]}"
+install_cron n3
+on n3 sh -ec 'systemctl start cron; useradd --uid=4321 --user-group wiki'
+says n3 5 'n3] (groupadd[^;]*hr;.*useradd.*anna)' "${restore[@]}" --plan
+on n3 sh -ec "$(tr -s ' \n' ' ' <<<"${BASH_REMATCH[1]}")"
 says n3 5 'add: --address=10.77.1.101' "${restore[@]}"
+says n3 0 'Replace [^“]*/usr/local/bin/wiki-tidy.*present files' "${restore[@]}" --address=10.77.1.103 --plan
 says n3 0 'is online with the data' "${restore[@]}" --address=10.77.1.103
+[ "$(access /srv/wiki/staff)" = "# owner: anna user:60578:r-- group:hr:rwx default:group:hr:rwx" ] || wrong "a stranger has the files"
+[ "$(on n3 sh -c 'cat /usr/local/bin/wiki-tidy /var/backups/cluster/before-restore-*/usr/local/bin/wiki-tidy
+  tail -n 1 /etc/mysql/mariadb.cnf' | xargs)" = "# tidy # other # new" ] || wrong "other programs or packaged files"
 [ "$(on n3 curl --noproxy '*' -fsS http://10.77.1.103:8001/) $(rows n3)" = "first 2" ] || wrong "other data"
 [ "$(on n3 stat -c %u /srv/wiki/index.html)" = 4321 ] || wrong "the files have the old ID"
 on n3 sh -c 'grep -A9 SECRET=x /etc/cron.d/wiki-service-1 | grep "17 3 \* \* \* wiki .*find /srv/wiki"'

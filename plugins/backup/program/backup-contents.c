@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <fts.h>
 #include <glib/gi18n-lib.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -9,6 +10,8 @@
 #include "backup-contents.h"
 #include "backup-definition.h"
 #include "backup-machine.h"
+#include "backup-owners.h"
+#include "backup-packaged.h"
 #include "mount-table.h"
 
 #define POSTGRESQL_TYPE "postgresql-replicated"
@@ -21,6 +24,8 @@ typedef enum
   LIST_PACKAGES,
   LIST_ACCOUNTS,
   LIST_UNSAVED,
+  LIST_PACKAGED,
+  LIST_PROGRAMS,
   N_LISTS,
 } List;
 
@@ -29,6 +34,7 @@ typedef struct
   BackupTask *task;
   GPtrArray *lists[N_LISTS];
   GPtrArray *data_paths;
+  GHashTable *packaged;
   GVariantBuilder data, dumps, resources;
 } Survey;
 
@@ -38,6 +44,7 @@ survey_clear (Survey *self)
   for (guint i = 0; i < N_LISTS; i++)
     g_ptr_array_unref (self->lists[i]);
   g_ptr_array_unref (self->data_paths);
+  g_hash_table_unref (self->packaged);
   g_variant_builder_clear (&self->data);
   g_variant_builder_clear (&self->dumps);
   g_variant_builder_clear (&self->resources);
@@ -74,6 +81,25 @@ add_word (Survey *self, List list, const char *word)
     g_ptr_array_add (self->lists[list], (char *) word);
 }
 
+/* A restore replaces no file that is as its package has made it, and no directory that many packages share. */
+static void
+add_configuration (Survey *self, const char *path, gboolean is_directory)
+{
+  gboolean is_packaged = backup_packaged_get_origin (self->packaged, path) == BACKUP_ORIGIN_PACKAGE;
+  gboolean is_shared =
+    is_packaged && g_regex_match_simple ("^/(lib|usr(?!/local)|etc/ssl)/|^/etc/ssl$|/__pycache__$", path, 0, 0);
+  FTS *tree = is_directory ? fts_open ((char *const *) CLUSTER_ARGV (path), FTS_PHYSICAL | FTS_NOCHDIR, NULL) : NULL;
+
+  add_word (self, (is_directory ? is_shared : is_packaged) ? LIST_MENTIONS : LIST_CONFIGURATION, path);
+  for (FTSENT *entry; tree != NULL && (entry = fts_read (tree)) != NULL;)
+    if ((entry->fts_info == FTS_F || entry->fts_info == FTS_SL) && g_utf8_validate (entry->fts_path, -1, NULL)
+        && is_shared != (backup_packaged_get_origin (self->packaged, entry->fts_path) == BACKUP_ORIGIN_PACKAGE))
+      add_word (self, is_shared ? LIST_CONFIGURATION : LIST_PACKAGED,
+                backup_task_format (self->task, "%s", entry->fts_path));
+  if (tree != NULL)
+    fts_close (tree);
+}
+
 /* restic saves a symbolic link as such, so what it leads to is listed too. */
 static void
 add_file (Survey *self, List list, const char *path)
@@ -86,9 +112,32 @@ add_file (Survey *self, List list, const char *path)
     return;
   path = backup_task_keep (self->task, g_build_filename (directory, name, NULL));
   if (!is_covered (self->data_paths, path) && !is_covered (self->lists[LIST_CONFIGURATION], path))
-    add_word (self, list, path);
+    {
+      if (list == LIST_CONFIGURATION)
+        add_configuration (self, path, S_ISDIR (info.st_mode));
+      else
+        add_word (self, list, path);
+    }
   if (S_ISLNK (info.st_mode) && target != NULL && !g_str_has_prefix (target, "/dev/"))
     add_file (self, LIST_MENTIONS, target);
+}
+
+/* The cluster's own programs guard units and jobs, and may be installed without a package. */
+static void
+add_program (Survey *self, const char *path)
+{
+  g_autofree char *own = g_path_get_dirname (BACKUP_PROGRAM);
+  const char *real = *path == '/' ? resolve (self->task, path) : NULL;
+
+  if (real == NULL || !g_file_test (real, G_FILE_TEST_IS_REGULAR) || is_covered (self->data_paths, path)
+      || g_regex_match_simple ("^/(run|proc|sys|dev|tmp)/|/bin/cluster(-runs-here)?$", real, 0, 0)
+      || (mount_path_is_within (real, own) && strstr (real, "/cluster") != NULL)
+      || backup_packaged_get_origin (self->packaged, real) != BACKUP_ORIGIN_SITE)
+    return;
+  add_file (self, LIST_CONFIGURATION, real);
+  add_file (self, LIST_CONFIGURATION, path);
+  if (!is_covered (self->data_paths, real))
+    add_word (self, LIST_PROGRAMS, real);
 }
 
 static gboolean
@@ -204,6 +253,7 @@ add_resource (Survey *self, GVariant *resource, GError **error)
   GVariant *settings = backup_task_get_map (task, resource, "PrivateProperties", "a{sv}"), *jobs = NULL, *result;
   const char *path = backup_bus_get_path (resource, "path"), *unit = cluster_lookup_text (settings, "ServiceName"),
              *fact, *value;
+  g_auto (GStrv) programs = NULL;
   GVariantIter iter;
 
   BACKUP_EACH_TEXT (entry, task, resource, "ConfigurationPaths")
@@ -226,6 +276,12 @@ add_resource (Survey *self, GVariant *resource, GError **error)
                                   g_variant_new ("(sa{sv}a{sv})", "list-cron-jobs", NULL, NULL), error))
            == NULL)
     return FALSE;
+  BACKUP_EACH_ENTRY (job, task, jobs != NULL ? jobs : result, "jobs")
+  BACKUP_EACH_TEXT (program, task, *job, "programs")
+  add_program (self, *program);
+  programs = *unit != '\0' ? backup_machine_list_programs (unit) : NULL;
+  for (guint i = 0; programs != NULL && programs[i] != NULL; i++)
+    add_program (self, programs[i]);
   g_variant_builder_add_parsed (&self->resources,
                                 "{'name': <%s>, 'unit': <%s>, 'address': <%s>, 'checkpoints': <%^as>, 'cron-jobs': %v}",
                                 cluster_lookup_text (resource, "Name"), unit, cluster_lookup_text (settings, "Address"),
@@ -268,10 +324,9 @@ describe_volume (BackupTask *task, GVariant *volume)
 static GVariant *
 build_manifest (Survey *self, GVariant *volume, const char *definition)
 {
-  static const char *const keys[] = { [LIST_CONFIGURATION] = "configuration",
-                                      [LIST_MENTIONS] = "mentions",
-                                      [LIST_ACCOUNTS] = "needed-accounts",
-                                      [LIST_UNSAVED] = "unsaved" };
+  static const char *const keys[] = { [LIST_CONFIGURATION] = "configuration", [LIST_MENTIONS] = "mentions",
+                                      [LIST_ACCOUNTS] = "needed-accounts",    [LIST_UNSAVED] = "unsaved",
+                                      [LIST_PACKAGED] = "packaged",           [LIST_PROGRAMS] = "programs" };
   static const char *const private[] = { "Repository", "Password", "PasswordIsKept", "Environment", "Series" };
   BackupTask *task = self->task;
   g_auto (GVariantDict) manifest = G_VARIANT_DICT_INIT (NULL), settings = G_VARIANT_DICT_INIT (task->settings);
@@ -292,7 +347,6 @@ build_manifest (Survey *self, GVariant *volume, const char *definition)
   g_variant_dict_insert_value (&manifest, "settings", g_variant_dict_end (&settings));
   g_variant_dict_insert_value (&manifest, "packages",
                                backup_machine_list_packages ((const char *const *) self->lists[LIST_PACKAGES]->pdata));
-  g_variant_dict_insert_value (&manifest, "accounts", backup_machine_list_accounts ());
   g_variant_dict_insert_value (&manifest, "data", g_variant_builder_end (&self->data));
   g_variant_dict_insert_value (&manifest, "dumps", g_variant_builder_end (&self->dumps));
   g_variant_dict_insert_value (&manifest, "resources", g_variant_builder_end (&self->resources));
@@ -301,10 +355,27 @@ build_manifest (Survey *self, GVariant *volume, const char *definition)
   return backup_task_hold (task, g_variant_dict_end (&manifest));
 }
 
+/* They let the plan of a restore name the missing accounts. The restore itself examines the restored files. */
+static GVariant *
+add_owners (BackupTask *task, GVariant *manifest)
+{
+  g_autoptr (GHashTable) all = backup_owners_new_set (), shared = backup_owners_new_set ();
+  GVariant *accounts;
+
+  if (!task->is_plan)
+    backup_contents_scan_owners (task, manifest, "", all, shared);
+  accounts =
+    backup_owners_look_up (task, backup_task_hold (task, backup_machine_list_accounts ()), all, CLUSTER_ARGV (NULL));
+  return backup_task_merge (task, manifest,
+                            g_variant_new_parsed ("{'accounts': %v, 'owners': <%^as>, 'shared-owners': <%^as>}",
+                                                  accounts, backup_owners_name (task, all, accounts),
+                                                  backup_owners_name (task, shared, accounts)));
+}
+
 GVariant *
 backup_contents_survey (BackupTask *task, GVariant *group, GError **error)
 {
-  g_auto (Survey) self = { task, .data_paths = g_ptr_array_new () };
+  g_auto (Survey) self = { task, .data_paths = g_ptr_array_new (), .packaged = backup_packaged_read ("/var/lib") };
   GVariant *volume = backup_bus_find_volume (task, group), *definition = NULL;
 
   for (guint i = 0; i < N_LISTS; i++)
@@ -317,7 +388,8 @@ backup_contents_survey (BackupTask *task, GVariant *group, GError **error)
     definition = backup_bus_call (
       task, BACKUP_CLUSTER_PATH, "Cluster", "Export",
       g_variant_new_parsed ("({'object': <%o>, 'format': <@u 3>},)", backup_bus_get_path (group, "path")), error);
-  return definition != NULL ? build_manifest (&self, volume, g_variant_get_string (definition, NULL)) : NULL;
+  return definition != NULL ? add_owners (task, build_manifest (&self, volume, g_variant_get_string (definition, NULL)))
+                            : NULL;
 }
 
 void
@@ -376,4 +448,33 @@ backup_contents_list_paths (BackupTask *task, GVariant *manifest)
     if (!is_covered (paths, all->pdata[i]))
       g_ptr_array_add (paths, all->pdata[i]);
   return paths;
+}
+
+void
+backup_contents_scan_owners (BackupTask *task,
+                             GVariant *manifest,
+                             const char *root,
+                             GHashTable *all,
+                             GHashTable *shared)
+{
+  g_autoptr (GPtrArray) paths = backup_contents_list_paths (task, manifest);
+  GHashTableIter iter;
+  gpointer key, id;
+
+  BACKUP_EACH_ENTRY (data, task, manifest, "data")
+  {
+    const char *path = cluster_lookup_text (*data, "path");
+    guint index;
+
+    if (!g_strv_contains (CLUSTER_ARGV ("volume", "disk"), cluster_lookup_text (*data, "kind")))
+      continue;
+    backup_owners_scan (task, backup_task_format (task, "%s%s", root, path), shared);
+    if (g_ptr_array_find_with_equal_func (paths, path, g_str_equal, &index))
+      g_ptr_array_remove_index (paths, index);
+  }
+  for (g_hash_table_iter_init (&iter, shared); g_hash_table_iter_next (&iter, &key, &id);)
+    g_hash_table_insert (all, g_strdup (key), id);
+  g_ptr_array_add (paths, (char *) BACKUP_CONTENTS);
+  for (guint i = 0; i < paths->len; i++)
+    backup_owners_scan (task, backup_task_keep (task, g_strconcat (root, paths->pdata[i], NULL)), all);
 }

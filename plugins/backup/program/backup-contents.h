@@ -11,3 +11,9 @@ void backup_contents_describe (BackupTask *task, GVariant *manifest);
 GPtrArray *backup_contents_list_paths (BackupTask *task, GVariant *manifest);
 /* Returns the major version of an entry of "dumps", or "0" if its resource has none. */
 const char *backup_contents_get_version (BackupTask *task, GVariant *dump);
+/* Adds the IDs of its files below @root to @all, and those on a volume or a shared disk to @shared too. */
+void backup_contents_scan_owners (BackupTask *task,
+                                  GVariant *manifest,
+                                  const char *root,
+                                  GHashTable *all,
+                                  GHashTable *shared);

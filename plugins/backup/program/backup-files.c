@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "backup-catalog.h"
+#include "backup-owners.h"
 #include "backup-restic.h"
 #include "backup-verbs.h"
 
@@ -79,6 +80,21 @@ list_top (BackupTask *task, const char *root)
   return backup_task_keep (task, g_ptr_array_free (paths, FALSE));
 }
 
+/* Without a manifest that this release can read, no ID has a name. */
+static gboolean
+map_owners (BackupTask *task, GVariant *backup, const char *root, const char *const *paths, GError **error)
+{
+  g_autoptr (GHashTable) ids = backup_owners_new_set ();
+  GVariant *manifest;
+
+  for (; *paths != NULL; paths++)
+    backup_owners_scan (task, backup_task_keep (task, g_strconcat (root, *paths, NULL)), ids);
+  manifest = g_hash_table_size (ids) > 0 ? backup_restic_read_manifest (task, backup, NULL) : NULL;
+  return backup_owners_adopt (
+    task, root, ids,
+    manifest != NULL ? manifest : backup_task_hold (task, g_variant_new_parsed ("{'owners': <@as []>}")), NULL, error);
+}
+
 /* The owner of @directory could exchange the staging directory for a link, so it is used through its descriptor. */
 static gboolean
 restore_paths (BackupTask *task,
@@ -102,8 +118,10 @@ restore_paths (BackupTask *task,
     is_done = backup_fail_on_path (error, staging);
   else
     {
-      is_done = backup_restic_restore (task, backup, paths, root, bytes, FALSE, error)
-                && move_out (task, backup, root, *paths != NULL ? paths : list_top (task, root), directory, error);
+      is_done = backup_restic_restore (task, backup, paths, root, bytes, FALSE, error);
+      paths = *paths != NULL ? paths : list_top (task, root);
+      is_done = is_done && map_owners (task, backup, root, paths, error)
+                && move_out (task, backup, root, paths, directory, error);
       cluster_run (&(ClusterRun){ .argv = CLUSTER_ARGV ("rm", "-rf", "--one-file-system", root) }, G_MAXINT, NULL,
                    NULL);
     }

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <errno.h>
-#include <fts.h>
 #include <glib/gi18n-lib.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,61 +9,7 @@
 
 #include "backup-databases.h"
 #include "backup-install.h"
-
-static GHashTable *
-pair_ids (GVariant *then, GVariant *now, const char *prefix)
-{
-  GHashTable *ids = g_hash_table_new (NULL, NULL);
-  GVariantIter iter;
-  const char *name;
-  guint old, new;
-
-  for (g_variant_iter_init (&iter, then); g_variant_iter_next (&iter, "{&su}", &name, &old);)
-    if (g_str_has_prefix (name, prefix) && old != 0 && g_variant_lookup (now, name, "u", &new) && new != old)
-      g_hash_table_insert (ids, GUINT_TO_POINTER (old), GUINT_TO_POINTER (new));
-  return ids;
-}
-
-static guint
-map_id (GHashTable *ids, guint id)
-{
-  gpointer new;
-
-  return g_hash_table_lookup_extended (ids, GUINT_TO_POINTER (id), NULL, &new) ? GPOINTER_TO_UINT (new) : id;
-}
-
-/* A change of the owner clears the bits for setuid and setgid. A file with several names is changed once. */
-static gboolean
-map_file (const FTSENT *entry, GHashTable *users, GHashTable *groups, GHashTable *linked)
-{
-  const struct stat *info = entry->fts_statp;
-  guint user = map_id (users, info->st_uid), group = map_id (groups, info->st_gid);
-
-  if ((user == info->st_uid && group == info->st_gid)
-      || (!S_ISDIR (info->st_mode) && info->st_nlink > 1
-          && !g_hash_table_add (linked, GSIZE_TO_POINTER (info->st_ino))))
-    return TRUE;
-  return lchown (entry->fts_accpath, user, group) == 0
-         && ((info->st_mode & (S_ISUID | S_ISGID)) == 0 || chmod (entry->fts_accpath, info->st_mode & ALLPERMS) == 0);
-}
-
-gboolean
-backup_install_map_owners (const char *root, GVariant *then, GVariant *now, GError **error)
-{
-  g_autoptr (GHashTable) users = pair_ids (then, now, "user:"), groups = pair_ids (then, now, "group:"),
-                         linked = g_hash_table_new (NULL, NULL);
-  FTS *tree = fts_open ((char *const *) CLUSTER_ARGV (root), FTS_PHYSICAL | FTS_NOCHDIR | FTS_XDEV, NULL);
-  gboolean is_done = tree != NULL || backup_fail_on_path (error, root);
-  FTSENT *entry;
-
-  while (is_done && g_hash_table_size (users) + g_hash_table_size (groups) > 0 && (entry = fts_read (tree)) != NULL)
-    if (entry->fts_info == FTS_NS || entry->fts_info == FTS_ERR || entry->fts_info == FTS_DNR
-        || (entry->fts_info != FTS_DP && !map_file (entry, users, groups, linked)))
-      is_done = backup_fail_on_path (error, entry->fts_path);
-  if (tree != NULL)
-    fts_close (tree);
-  return is_done;
-}
+#include "mount-table.h"
 
 static gboolean
 exists (const char *path)
@@ -96,17 +41,48 @@ put (BackupTask *task, const char *root, const char *path, const char *kept, GEr
   return make_parent (path, error) && backup_task_call (task, CLUSTER_ARGV ("mv", "-T", "--", source, path), error);
 }
 
+static gboolean
+is_within (const char *path, const char *const *directories)
+{
+  while (*directories != NULL && !mount_path_is_within (path, *directories))
+    directories++;
+  return *directories != NULL;
+}
+
+const char **
+backup_install_list_replaced (BackupTask *task, GVariant *manifest)
+{
+  const char **paths = backup_task_list_texts (task, manifest, "configuration"), **next = paths;
+
+  for (const char **path = paths; *path != NULL; path++)
+    if (exists (*path))
+      *next++ = *path;
+  *next = NULL;
+  return paths;
+}
+
+/* The mentions come first, because a directory among them is only added as a whole. */
 gboolean
 backup_install_configuration (BackupTask *task, GVariant *manifest, const char *root, const char *kept, GError **error)
 {
+  const char **configuration = backup_task_list_texts (task, manifest, "configuration");
+
   if (!make_parent (kept, error) || !backup_make_directory (kept, error))
     return FALSE;
-  BACKUP_EACH_TEXT (path, task, manifest, "configuration")
-  if (!put (task, root, *path, backup_task_format (task, "%s%s", kept, *path), error))
-    return FALSE;
+  BACKUP_EACH_TEXT (path, task, manifest, "packaged")
+  {
+    const char *restored = backup_task_format (task, "%s%s", root, *path);
+
+    if (exists (*path) && exists (restored)
+        && !backup_task_call (task, CLUSTER_ARGV ("cp", "-aT", "--remove-destination", "--", *path, restored), error))
+      return FALSE;
+  }
   BACKUP_EACH_TEXT (path, task, manifest, "mentions")
-  if (!put (task, root, *path, NULL, error))
+  if (!is_within (*path, configuration) && !put (task, root, *path, NULL, error))
     return FALSE;
+  for (const char **path = configuration; *path != NULL; path++)
+    if (!put (task, root, *path, backup_task_format (task, "%s%s", kept, *path), error))
+      return FALSE;
   return backup_task_call (task, CLUSTER_ARGV ("systemctl", "daemon-reload"), error);
 }
 

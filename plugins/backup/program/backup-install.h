@@ -5,9 +5,8 @@
 
 /* Puts restored files, which are below @root, in their places on this node. */
 
-/* Gives each file the ID that its owner and group have in @now instead of @then. Both are as
- * backup_machine_list_accounts() returns them. */
-gboolean backup_install_map_owners (const char *root, GVariant *then, GVariant *now, GError **error);
+/* Returns the files and directories of this node that the configuration replaces. */
+const char **backup_install_list_replaced (BackupTask *task, GVariant *manifest);
 /* The configuration replaces this node's, which is kept in @kept. A file that it only mentions is added if it is
  * missing. */
 gboolean

@@ -5,12 +5,15 @@
 
 #include "backup-bus.h"
 #include "backup-catalog.h"
+#include "backup-contents.h"
 #include "backup-definition.h"
 #include "backup-install.h"
+#include "backup-owners.h"
 #include "backup-restore.h"
 #include "backup-verbs.h"
 
 #define KEPT_FILES "/var/backups/cluster/before-restore-"
+#define CRON_PACKAGES CLUSTER_ARGV ("cron", "cronie", "systemd-cron", "bcron")
 
 static GVariant *
 examine (BackupRestore *self, GVariant *node, GError **error)
@@ -22,8 +25,23 @@ examine (BackupRestore *self, GVariant *node, GError **error)
   g_variant_iter_init (&iter, backup_task_get_map (self->task, self->manifest, "packages", "a{ss}"));
   while (g_variant_iter_next (&iter, "{&s&s}", &name, NULL))
     g_variant_builder_add (&names, "s", name);
+  for (const char *const *cron = CRON_PACKAGES; *cron != NULL; cron++)
+    g_variant_builder_add (&names, "s", *cron);
   return backup_bus_control (self->task, BACKUP_TYPE, node, "examine",
                              g_variant_new_parsed ("{'packages': %v}", g_variant_builder_end (&names)), error);
+}
+
+static gboolean
+lacks_cron (BackupRestore *self, GVariant *installed)
+{
+  gboolean has_jobs = FALSE;
+
+  for (const char *const *cron = CRON_PACKAGES; *cron != NULL; cron++)
+    if (g_variant_lookup (installed, *cron, "&s", NULL))
+      return FALSE;
+  BACKUP_EACH_ENTRY (resource, self->task, self->manifest, "resources")
+  has_jobs |= *backup_task_list_entries (self->task, *resource, "cron-jobs") != NULL;
+  return has_jobs;
 }
 
 /* An older server may be unable to read the data. */
@@ -42,67 +60,140 @@ check_packages (BackupRestore *self, const char *node, GVariant *facts, GString 
     else if (!g_str_equal (found, version))
       backup_task_add (self->task, "warnings", _ ("Node “%s” has version %s of %s, and the backup was made with %s"),
                        node, found, name, version);
+  if (lacks_cron (self, installed))
+    g_string_append (commands, commands->len == 0 ? "apt install cron" : " cron");
 }
 
-/* The files of a volume need the same owners on both nodes, so the second node must agree with @here. */
-static void
-check_accounts (BackupRestore *self, GVariant *here, GVariant *facts, GString *commands)
+/* Returns this node, and the others that will have the data. Any node may get the disk of a new group. */
+static GVariant **
+list_nodes (BackupRestore *self)
 {
-  GVariant *present = backup_task_get_map (self->task, facts, "accounts", "a{su}"),
-           *wanted = backup_task_get_map (self->task, here, "accounts", "a{su}");
-  const char **needed = backup_task_list_texts (self->task, self->manifest, "needed-accounts");
+  GVariant *here = backup_bus_get_local_node (self->task);
+  GPtrArray *nodes = g_ptr_array_new ();
+  gboolean has_disk = FALSE;
 
-  for (guint is_user = 0; is_user < 2; is_user++)
-    for (const char **account = needed; *account != NULL; account++)
-      {
-        const char *name = backup_task_quote (self->task, strchr (*account, ':') + 1),
-                   *kind = is_user ? "user" : "group";
-        guint id = 0, found;
+  BACKUP_EACH_ENTRY (data, self->task, self->manifest, "data")
+  has_disk |= g_str_equal (cluster_lookup_text (*data, "kind"), "disk");
+  g_ptr_array_add (nodes, here);
+  if (has_disk && backup_bus_find (self->task, "Group", "Name", self->task->group) == NULL)
+    {
+      BACKUP_EACH_ENTRY (node, self->task, self->task->objects, "Node")
+      if (!g_variant_equal (*node, here) && cluster_lookup_flag (*node, "CanHost")
+          && g_str_equal (cluster_lookup_text (*node, "State"), "up"))
+        g_ptr_array_add (nodes, *node);
+    }
+  else if (self->second != NULL)
+    g_ptr_array_add (nodes, self->second);
+  g_ptr_array_add (nodes, NULL);
+  return backup_task_keep (self->task, g_ptr_array_free (nodes, FALSE));
+}
 
-        if (!g_str_has_prefix (*account, kind))
-          continue;
-        if (!g_variant_lookup (wanted, *account, "u", &id))
-          g_variant_lookup (backup_task_get_map (self->task, self->manifest, "accounts", "a{su}"), *account, "u", &id);
-        if (!g_variant_lookup (present, *account, "u", &found))
-          g_string_append_printf (commands, "%s%sadd --system --%cid %u %s%s", commands->len > 0 ? "; " : "", kind,
-                                  *kind, id,
-                                  is_user && g_strv_contains (needed, backup_task_format (self->task, "group:%s", name))
-                                    ? backup_task_format (self->task, "--gid %s ", name)
-                                    : "",
-                                  name);
-        else if (found != id && self->second != NULL)
-          g_string_append_printf (commands, "%s%smod --%cid %u %s", commands->len > 0 ? "; " : "", kind, *kind, id,
-                                  name);
-      }
+static void
+add_lack (GString *lacks, GVariant *node, const char *commands)
+{
+  if (commands != NULL && *commands != '\0')
+    g_string_append_printf (lacks, "%s[%s] %s", lacks->len > 0 ? " " : "", cluster_lookup_text (node, "Name"),
+                            commands);
 }
 
 static gboolean
+check_lacks (GString *lacks, GError **error)
+{
+  return lacks->len == 0
+         || backup_fail (
+           error, CLUSTER_ERROR_INVALID_STATE,
+           _ ("Packages or accounts are missing. Run the commands on each node, and repeat the restore: %s"),
+           lacks->str);
+}
+
+/* Leaves out the accounts that @here gets from a directory service, which gives all nodes the same. */
+static const char **
+keep_local (BackupTask *task, GVariant *here, const char *const *accounts, const char *const *more)
+{
+  GPtrArray *local = g_ptr_array_new ();
+
+  for (guint i = 0; i < 2; i++)
+    for (const char *const *account = i == 0 ? accounts : more; *account != NULL; account++)
+      if (g_variant_lookup (here, *account, "u", NULL)
+          || !g_variant_lookup (backup_owners_look_up (task, here, NULL, CLUSTER_ARGV (*account)), *account, "u", NULL))
+        g_ptr_array_add (local, (char *) *account);
+  g_ptr_array_add (local, NULL);
+  return backup_task_keep (task, g_ptr_array_free (local, FALSE));
+}
+
+/* Returns the accounts of each node. @shared and @units need the same IDs on all. */
+static GVariant **
+check_accounts (BackupRestore *self,
+                const char *const *owners,
+                const char *const *shared,
+                const char *const *units,
+                GError **error)
+{
+  BackupTask *task = self->task;
+  GVariant **nodes = list_nodes (self), **accounts = list_nodes (self);
+  g_autoptr (GString) lacks = g_string_new (NULL);
+  const char **commands;
+
+  for (guint i = 0; nodes[i] != NULL; i++)
+    {
+      GVariant *facts = examine (self, nodes[i], error);
+
+      if (facts == NULL)
+        return NULL;
+      accounts[i] = backup_task_get_map (task, facts, "accounts", "a{su}");
+    }
+  commands = backup_owners_suggest (task, backup_task_get_map (task, self->manifest, "accounts", "a{su}"), accounts,
+                                    keep_local (task, *accounts, owners, CLUSTER_ARGV (NULL)),
+                                    keep_local (task, *accounts, shared, units));
+  for (guint i = 0; nodes[i] != NULL; i++)
+    add_lack (lacks, nodes[i], commands[i]);
+  return check_lacks (lacks, error) ? accounts : NULL;
+}
+
+static gboolean
+check_named_accounts (BackupRestore *self, const char *const *units, GError **error)
+{
+  return check_accounts (self, backup_task_list_texts (self->task, self->manifest, "owners"),
+                         backup_task_list_texts (self->task, self->manifest, "shared-owners"), units, error)
+         != NULL;
+}
+
+/* The packages create most accounts, so they come first. */
+static gboolean
 check_nodes (BackupRestore *self, GError **error)
 {
-  GVariant *nodes[] = { backup_bus_get_local_node (self->task), self->second, NULL }, *here = NULL;
   g_autoptr (GString) lacks = g_string_new (NULL);
 
-  for (GVariant **node = nodes; *node != NULL; node++)
+  for (GVariant **node = list_nodes (self); *node != NULL; node++)
     {
       g_autoptr (GString) commands = g_string_new (NULL);
       GVariant *facts = examine (self, *node, error);
 
       if (facts == NULL)
         return FALSE;
-      here = here != NULL ? here : facts;
       check_packages (self, cluster_lookup_text (*node, "Name"), facts, commands);
-      /* The packages create most accounts. */
-      if (commands->len == 0)
-        check_accounts (self, here, facts, commands);
-      if (commands->len > 0)
-        g_string_append_printf (lacks, "%s[%s] %s", lacks->len > 0 ? " " : "", cluster_lookup_text (*node, "Name"),
-                                commands->str);
+      add_lack (lacks, *node, commands->str);
     }
-  return lacks->len == 0
-         || backup_fail (
-           error, CLUSTER_ERROR_INVALID_STATE,
-           _ ("Packages or accounts are missing. Run the commands on each node, and repeat the restore: %s"),
-           lacks->str);
+  return check_lacks (lacks, error)
+         && check_named_accounts (self, backup_task_list_texts (self->task, self->manifest, "needed-accounts"), error);
+}
+
+static void
+plan_files (BackupRestore *self)
+{
+  BackupTask *task = self->task;
+  const char **replaced = backup_install_list_replaced (task, self->manifest),
+             **programs = backup_task_list_texts (task, self->manifest, "programs");
+
+  backup_task_add (task, "notes", "%s", _ ("Stop its services, and add the files that they lack"));
+  if (*replaced != NULL)
+    backup_task_add (task, "notes", _ ("Replace %s. The present files are kept in %s"),
+                     (char *) backup_task_keep (task, g_strjoinv (", ", (char **) replaced)),
+                     backup_task_format (task, KEPT_FILES "%s", self->stamp));
+  if (*programs != NULL)
+    backup_task_add (task, "notes", _ ("Install these programs on %s. Copy them to the other nodes yourself: %s"),
+                     cluster_lookup_text (backup_bus_get_local_node (task), "Name"),
+                     (char *) backup_task_keep (task, g_strjoinv (", ", (char **) programs)));
 }
 
 /* The new addresses replace the old ones in their order. They are always asked for, because the old cluster may still
@@ -163,6 +254,25 @@ add_passwords (BackupTask *task, const char *definition, GError **error)
                                    backup_task_format (task, "ReplicationPassword = %s", password), 0, error));
 }
 
+gboolean
+backup_rebuild_check_owners (BackupRestore *self, GError **error)
+{
+  return check_named_accounts (self, CLUSTER_ARGV (NULL), error);
+}
+
+gboolean
+backup_rebuild_map_owners (BackupRestore *self, GError **error)
+{
+  BackupTask *task = self->task;
+  g_autoptr (GHashTable) all = backup_owners_new_set (), shared = backup_owners_new_set ();
+  GVariant *then = backup_task_get_map (task, self->manifest, "accounts", "a{su}"), **accounts;
+
+  backup_contents_scan_owners (task, self->manifest, self->root, all, shared);
+  accounts = check_accounts (self, backup_owners_name (task, all, then), backup_owners_name (task, shared, then),
+                             CLUSTER_ARGV (NULL), error);
+  return accounts != NULL && backup_owners_adopt (task, self->root, all, self->manifest, accounts, error);
+}
+
 const char *
 backup_rebuild_plan (BackupRestore *self, GError **error)
 {
@@ -190,9 +300,7 @@ backup_rebuild_plan (BackupRestore *self, GError **error)
   for (guint i = 0; i < omitted->len; i++)
     backup_task_add (task, "warnings", _ ("A secret or a dependency is not restored, so set it again: %s"),
                      (char *) omitted->pdata[i]);
-  backup_task_add (task, "notes",
-                   _ ("Stop its services, and replace their configuration. The present files are kept in %s"),
-                   backup_task_format (task, KEPT_FILES "%s", self->stamp));
+  plan_files (self);
   backup_task_add (task, "notes", "%s", _ ("Continue the backups in this repository. The earlier ones are not pruned"));
   return import (task, definition, TRUE, error) ? definition : NULL;
 }

@@ -7,7 +7,6 @@
 #include "backup-databases.h"
 #include "backup-group.h"
 #include "backup-install.h"
-#include "backup-machine.h"
 #include "backup-restic.h"
 #include "backup-restore.h"
 #include "backup-verbs.h"
@@ -405,8 +404,7 @@ fetch (BackupRestore *self, GError **error)
 
   return backup_make_directory (self->root, error)
          && backup_restic_restore (task, self->backup, CLUSTER_ARGV (NULL), self->root, self->bytes, FALSE, error)
-         && backup_install_map_owners (self->root, backup_task_get_map (task, self->manifest, "accounts", "a{su}"),
-                                       backup_task_hold (task, backup_machine_list_accounts ()), error)
+         && backup_rebuild_map_owners (self, error)
          && (!has_dumps
              || (backup_write_dictionary (backup_task_format (task, "%s" BACKUP_MANIFEST, self->root), self->manifest,
                                           error)
@@ -487,7 +485,9 @@ backup_restore_group (BackupTask *task, GError **error)
                        backup_bus_get_path (backup_bus_get_cluster (task), "LocalNode")))
     return backup_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("Group “%s” is on another node. Name that with --node"),
                         task->group);
-  if (!plan_data (&self, group, error) || (group == NULL && (definition = backup_rebuild_plan (&self, error)) == NULL))
+  if (!plan_data (&self, group, error)
+      || (group == NULL ? (definition = backup_rebuild_plan (&self, error)) == NULL
+                        : !backup_rebuild_check_owners (&self, error)))
     return FALSE;
   return task->is_plan
          || (carry_out (&self, group, definition, error)

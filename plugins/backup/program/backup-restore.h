@@ -17,7 +17,12 @@ typedef struct
   guint64 bytes;
 } BackupRestore;
 
-/* backup-rebuild.c: the part for a cluster that does not have the group */
+/* backup-rebuild.c: what the nodes lack, and the part for a cluster that does not have the group */
+
+/* Fails with their commands if accounts are missing that the manifest names as owners. */
+gboolean backup_rebuild_check_owners (BackupRestore *restore, GError **error);
+/* Likewise for the restored files, which then get this node's IDs. */
+gboolean backup_rebuild_map_owners (BackupRestore *restore, GError **error);
 
 /* Adds its steps to the task's notes, and returns the definition. A failure changes nothing. */
 const char *backup_rebuild_plan (BackupRestore *restore, GError **error);
