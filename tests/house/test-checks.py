@@ -333,7 +333,8 @@ class AccessKeys(Fixture):
         super().setUp()
         self.write("admin-gui/actions/admin-action-menu.c",
                    'append (cluster, _("_Settings"), "s", NULL);\nappend (more, _("_Inspector"), "i", NULL);\n'
-                   'append (configuration, _("_History"), "h", NULL);\nappend (quorum, _("_Votes"), "v", NULL);\nappend (others, _("E_xplain"), "x", NULL);\n')
+                   'append (configuration, _("_History"), "h", NULL);\nappend (quorum, _("_Votes"), "v", NULL);\nappend (others, _("E_xplain"), "x", NULL);\n'
+                   'append (data, _("_Backups"), "b", NULL);\n')
 
     def write_all(self, german, *rows):
         self.write("admin-gui/actions/admin-actions.c", "".join(self.ROW.format(*row) for row in [*rows, self.ADVANCED]))
