@@ -283,7 +283,7 @@ has_rows n3 mariadb wal journal
 
 step "it fills a disk only if that is empty, and loads the dump of a replicated database"
 restore=(backup restore --repository=/srv/vault/shop --password=@/root/password --yes)
-says n3 5 'has files, which may be newer.*cluster backup restore shop' "${restore[@]}"
+says n3 7 'has files, which may be newer.*cluster backup restore shop' "${restore[@]}"
 on n3 sh -ec "[ ! -e /srv/shop.before-cluster-restore-* ]; cluster offline shop; cluster group delete shop --destroy --yes; mkfs.ext4 -qF $device"
 says n3 0 'is online with the data' "${restore[@]}"
 has_rows n3 shop redis

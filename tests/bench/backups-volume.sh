@@ -31,6 +31,9 @@ longest_wait ()
 # count_files ACTIONS PATH: both are regular expressions. restic reads the new and the modified files. A directory's name ends with /.
 count_files () { grep -cE "\"action\":\"($1)\",\"item\":\"$2[^\"]*[^/\"]\"" "$shared/report" || true; }
 
+# The group is only partially online while a node is down.
+is_online_here () { [ "$(on "$secondary" cluster resource show "$1" -g State)" = online ]; }
+
 open_vm_lab backups "$1" --slow-clocks
 prepared wiki
 await_two_copies wiki
@@ -65,7 +68,7 @@ set -o pipefail
 END
 "$lab" kill "$primary"
 await_commits "$secondary"
-within 400 group_is "$secondary" wiki online "$secondary"
+within 400 is_online_here wiki-backup
 on "$secondary" cluster backup run wiki
 on "$secondary" cat /run/restic-report >"$shared/report"
 read=$(count_files 'new|modified' /var/www/bench/)
