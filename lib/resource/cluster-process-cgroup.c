@@ -18,7 +18,7 @@
 /* How deep a program may have divided its own cgroup and still be listed; cgroup.kill has no such bound. */
 #define DEPTH_MAX 16
 /* How often a new cgroup may be removed by another process before it is opened */
-#define OPEN_ATTEMPTS 10
+#define OPEN_ATTEMPTS 1000
 
 /* The cgroup of this process, found once: it does not change while a monitor lives, and must be found before rights are dropped. */
 typedef struct

@@ -13,7 +13,8 @@
 #include "cluster-resource-private.h"
 
 /* How often an empty cgroup may be removed by who cleans up, between its being opened and entered */
-#define LAUNCH_ATTEMPTS 10
+/* On a busy machine, the process that removes empty cgroups can win many times in a row. */
+#define LAUNCH_ATTEMPTS 1000
 
 /* Descriptors that are needed for the launch only */
 typedef struct
