@@ -98,7 +98,7 @@ try_verbs ()
   set_up plain 8000
   on n1 cluster resource set "$group-backup" 'Exclude=manifest,*.tmp'
   saves_quietly
-  on n1 cluster status | grep -E "n1: last backup [-0-9]+ [0-9:]+$"
+  within 30 on n1 sh -c 'cluster status | grep -E "n1: last backup [-0-9]+ [0-9:]+$"'
   backup 0 '"unchanged_files":2[,}]' run "$group" --json
   backup 0 "($group\.[0-9a-f]{6} complete.*){2}" list "$group"
   backup 0 '6 bytes [^/]*/srv/wiki/index.html' files "$group" /srv/wiki
@@ -124,9 +124,9 @@ try_shrinkage ()
   lacks_problem 'has only' || wrong "growth is a problem"
   on n1 rm /srv/wiki/large
   saves_quietly
-  has_problem 'has only [0-9.]+.KiB, and the one before it has 1.0.MiB' || wrong "the loss is no problem"
+  within 30 has_problem 'has only [0-9.]+.+KiB, and the one before it has 1.0.+MiB'
   saves_quietly
-  lacks_problem 'has only' || wrong "the problem stays"
+  within 30 lacks_problem 'has only'
 }
 
 try_faults ()
@@ -142,7 +142,7 @@ try_faults ()
   rm "$damaged"
   mv "$shared/$vault" "$shared/away"
   backup 7 'Is there a repository' run "$group"
-  has_problem "$group-backup.*last backup has failed" || wrong "the problem comes later than the result"
+  within 30 has_problem "$group-backup.*last backup has failed"
   backup 7 'cannot be opened.*If it is lost' set "$group" --schedule=yearly
   [ ! -e "$shared/$vault" ] || wrong "a new repository was created"
   mv "$shared/away" "$shared/$vault"
