@@ -202,7 +202,7 @@ finish (AdminBackupWindow *self, GVariant *status)
     is_set && self->plan != NULL ? cluster_backup_drop_plan (status, self->plan) : g_variant_ref (status);
   /* The message of `set` names the command that confirms the password, for which the window has a field. */
   g_autofree char *text =
-    join_lines (news, (const char *[]){ "error", is_set ? "" : "message", "warning", "warnings", NULL });
+    join_lines (news, (const char *[]){ "error", is_set ? "" : "message", "doubts", "warning", "warnings", NULL });
   g_autoptr (GPtrArray) backups = cluster_adoption_get_list (status, "backups");
   gboolean has_failed = *cluster_lookup_text (status, "error") != '\0';
 

@@ -3,12 +3,16 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cli-adopt-output.h"
 #include "cli-adopt-progress.h"
 #include "cli-backup-job.h"
 #include "cli-json.h"
 #include "cluster-backup-client.h"
 #include "cluster-lookup.h"
 #include "cluster-translate.h"
+
+#define REPORT_PATIENCE_US (10 * G_TIME_SPAN_SECOND)
+#define REPORT_POLL_US (50 * G_TIME_SPAN_MILLISECOND)
 
 /* The text comes from files and other programs, and may contain control characters. */
 static void
@@ -52,13 +56,35 @@ cli_backup_find_resource (CliModel *model, const CliObject *group)
   return cluster_backup_find_resource (cli_object_get (group, "Resources"), look_up, model);
 }
 
-/* The next command should see the result in the figures and problems. They follow by themselves if this fails. */
-static void
-update_health (CliContext *context, const CliObject *resource, const char *node_path)
+static gboolean
+is_reported (CliContext *context, const CliObject *resource, const char *job)
 {
-  G_GNUC_UNUSED g_autoptr (GVariant) reply =
+  g_autoptr (GVariant) properties = cli_connection_read (context->connection, resource->path, resource->kind, NULL);
+  g_autoptr (GPtrArray) health = properties != NULL ? cli_adopt_get_list (properties, "Health") : NULL;
+
+  for (guint i = 0; health != NULL && i < health->len; i++)
+    {
+      g_autoptr (GVariant) figures = g_variant_lookup_value (health->pdata[i], "figures", G_VARIANT_TYPE_VARDICT);
+
+      if (figures != NULL
+          && (g_str_equal (cluster_lookup_text (figures, "backup-job"), job)
+              || g_str_equal (cluster_lookup_text (figures, "test-job"), job)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The next command must see the result in the figures and problems. A resource that is stopping reports nothing. */
+static void
+await_report (CliContext *context, const CliObject *resource, const char *node_path, const char *job)
+{
+  gint64 end = g_get_monotonic_time () + REPORT_PATIENCE_US;
+  g_autoptr (GVariant) reply =
     cli_context_call (context, resource->path, resource->kind->name, "Control",
                       g_variant_new_parsed ("('update', @a{sv} {}, {'node': <%o>})", node_path), "(a{sv})", NULL);
+
+  while (reply != NULL && !is_reported (context, resource, job) && g_get_monotonic_time () < end)
+    g_usleep (REPORT_POLL_US);
 }
 
 GVariant *
@@ -97,8 +123,9 @@ cli_backup_job_run (CliContext *context,
           if (cause != NULL)
             g_propagate_error (error, g_steal_pointer (&cause));
           else if (resource != NULL && !cluster_lookup_flag (input, "plan")
+                   && !cluster_lookup_flag (status, "interrupted")
                    && (g_str_equal (verb, "run") || g_str_equal (verb, "test")))
-            update_health (context, resource, node_path);
+            await_report (context, resource, node_path, cluster_lookup_text (job.ticket, "job"));
           return g_steal_pointer (&status);
         }
       if (status == NULL)
@@ -116,7 +143,8 @@ CliExit
 cli_backup_job_report (CliContext *context, GVariant *status, CliExit failure, GError **error)
 {
   g_autofree char *message = cluster_translate_text (cluster_lookup_text (status, "error"));
-  g_autoptr (GPtrArray) warnings = cluster_backup_list_texts (status, (const char *[]){ "warnings", "warning", NULL });
+  g_autoptr (GPtrArray) warnings =
+    cluster_backup_list_texts (status, (const char *[]){ "warnings", "doubts", "warning", NULL });
   const char *password = cluster_lookup_text (status, "password");
 
   if (cli_context_is_json (context) && *message == '\0')

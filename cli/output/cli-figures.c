@@ -127,7 +127,8 @@ static void
 add_backup (GPtrArray *words, GVariantDict *figures)
 {
   static const char *const details[] = { "backup-seconds",  "backup-bytes",  "next-backup-at", "last-test-at",
-                                         "restore-seconds", "backup-failed", "backup-overdue", "test-failed" };
+                                         "restore-seconds", "backup-failed", "backup-overdue", "test-failed",
+                                         "backup-job",      "test-job" };
   g_autoptr (GDateTime) time = NULL;
   g_autofree char *text = NULL;
   gboolean is_external;

@@ -44,6 +44,10 @@ copy_text (char *to, gsize size, const char *text)
 static void
 read_messages (BackupRun *run, GVariant *entries)
 {
+  g_autofree const char **doubts = NULL;
+
+  g_variant_lookup (entries, "doubts", "^a&s", &doubts);
+  copy_text (run->doubt, sizeof run->doubt, doubts != NULL && *doubts != NULL ? *doubts : "");
   run->was_interrupted = cluster_lookup_flag (entries, "interrupted");
   copy_text (run->error, sizeof run->error, cluster_lookup_text (entries, "error"));
   copy_text (run->warning, sizeof run->warning, cluster_lookup_text (entries, "warning"));
@@ -96,15 +100,22 @@ backup_record_write (const BackupRecord *self)
       g_variant_dict_insert (&entries, "interrupted", "b", run->was_interrupted);
       g_variant_dict_insert (&entries, "error", "s", run->error);
       g_variant_dict_insert (&entries, "warning", "s", run->warning);
+      g_variant_dict_insert_value (&entries, "doubts", g_variant_new_strv (&(const char *){ run->doubt }, 1));
       g_variant_dict_insert_value (&state, kinds[kind].verb, g_variant_dict_end (&entries));
     }
   return g_variant_dict_end (&state);
 }
 
+gint64
+backup_run_get_least_bytes (const BackupRun *self)
+{
+  return self->earlier_bytes / SHRINKAGE;
+}
+
 gboolean
 backup_run_has_shrunk (const BackupRun *self)
 {
-  return self->bytes < self->earlier_bytes / SHRINKAGE;
+  return self->bytes < backup_run_get_least_bytes (self);
 }
 
 gboolean
@@ -115,8 +126,10 @@ backup_run_is_open (const BackupRun *self)
 
 /* The last error stays, because it is a problem until a run succeeds. */
 void
-backup_run_begin (BackupRun *self, const char *job, gint64 now)
+backup_run_begin (BackupRun *self, const char *job, gboolean is_requested, gint64 now)
 {
+  if (is_requested || !backup_run_has_shrunk (self))
+    self->earlier_bytes = self->bytes;
   self->started = now;
   self->ended = 0;
   copy_text (self->job, sizeof self->job, job);
@@ -136,7 +149,6 @@ backup_run_end (BackupRun *self, GVariant *status, gint64 now)
   if (*self->error != '\0')
     return;
   self->succeeded = self->started;
-  self->earlier_bytes = self->bytes;
   g_variant_lookup (status, "seconds", "x", &self->seconds);
   g_variant_lookup (status, "bytes", "x", &self->bytes);
 }

@@ -23,10 +23,11 @@ typedef struct
   char job[16];
   char error[768];   /* why the last attempt that ended has failed */
   char warning[768]; /* what it has left undone although it succeeded */
+  char doubt[768];   /* the first thing that may not restore from it */
   gint64 succeeded;  /* when the last good one began */
   gint64 seconds;    /* how long that backup took, or a real restore would */
   gint64 bytes;
-  gint64 earlier_bytes; /* of the good one before it */
+  gint64 earlier_bytes; /* of the good one before it, or before it has shrunk */
 } BackupRun;
 
 typedef struct
@@ -47,10 +48,12 @@ void backup_record_read (BackupRecord *self, GVariant *state, guint repository, 
 /* Returns a floating a{sv}. */
 GVariant *backup_record_write (const BackupRecord *self);
 
-/* Whether the last backup is so much smaller that data may have been missing. */
+/* A smaller backup may lack data. */
+gint64 backup_run_get_least_bytes (const BackupRun *self);
 gboolean backup_run_has_shrunk (const BackupRun *self);
 gboolean backup_run_is_open (const BackupRun *self);
-void backup_run_begin (BackupRun *self, const char *job, gint64 now);
+/* A run that the user has requested accepts the size of the one before it. */
+void backup_run_begin (BackupRun *self, const char *job, gboolean is_requested, gint64 now);
 /* @status is that of its job, or NULL if this node has no such job. */
 void backup_run_end (BackupRun *self, GVariant *status, gint64 now);
 

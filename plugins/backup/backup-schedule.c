@@ -161,18 +161,21 @@ follow (BackupSchedule *self, GVariant **progress)
 }
 
 static char *
-start (BackupSchedule *self, BackupKind kind, GError **error)
+start (BackupSchedule *self, BackupKind kind, gboolean is_requested, GError **error)
 {
   g_autofree char *job = backup_job_new_id ();
   BackupRecord next = self->record;
   g_autoptr (GError) cause = NULL;
   g_autoptr (GVariant) status = NULL;
 
-  backup_run_begin (&next.runs[kind], job, get_now ());
+  backup_run_begin (&next.runs[kind], job, is_requested, get_now ());
   if (!save (self, &next, error))
     return NULL;
   if (backup_job_start (
-        job, backup_schedule_build_order (self->resource, backup_kind_get_verb (kind), g_variant_new ("a{sv}", NULL)),
+        job,
+        backup_schedule_build_order (
+          self->resource, backup_kind_get_verb (kind),
+          g_variant_new_parsed ("{'least-bytes': <%x>}", backup_run_get_least_bytes (&next.runs[kind]))),
         &cause))
     return g_steal_pointer (&job);
   status = g_variant_ref_sink (g_variant_new_parsed ("{'error': <%s>}", cause->message));
@@ -210,6 +213,10 @@ report_figures (BackupSchedule *self, gboolean is_overdue, GVariant *progress)
   g_variant_dict_insert (&figures, "backup-failed", "b", *backup->error != '\0');
   g_variant_dict_insert (&figures, "backup-overdue", "b", is_overdue);
   g_variant_dict_insert (&figures, "test-failed", "b", *test->error != '\0');
+  if (backup->ended != 0)
+    g_variant_dict_insert (&figures, "backup-job", "s", backup->job);
+  if (test->ended != 0)
+    g_variant_dict_insert (&figures, "test-job", "s", test->job);
   if (progress != NULL)
     {
       g_variant_lookup (progress, "percent", "i", &percent);
@@ -243,15 +250,16 @@ report (BackupSchedule *self, GVariant *progress)
   gboolean saves = makes (self, BACKUP_KIND_SAVE), tests = makes (self, BACKUP_KIND_TEST);
   gboolean is_overdue = backup_record_is_overdue (&self->record, get_now (), find_next, self);
 
-  report_figures (self, is_overdue, progress);
   set_problem (self, "backup-failed", saves && *backup->error != '\0', "run", _ ("The last backup has failed: %s"),
                backup->error);
   set_problem (self, "backup-overdue", is_overdue, "run", "%s", _ ("The backup is overdue"));
   set_problem (self, "backup-upkeep", tests && *backup->warning != '\0' && g_strcmp0 (keep, "all") != 0, NULL, "%s",
                backup->warning);
-  set_problem (self, "backup-shrunk", tests && backup_run_has_shrunk (backup), "run",
-               _ ("The last backup has only %s, and the one before it has %s. Check that no data or disk is missing"),
-               size, earlier_size);
+  set_problem (self, "backup-shrunk", tests && backup_run_has_shrunk (backup), NULL,
+               _ ("The last backup has only %s, and an earlier one has %s, so no old backup is removed. If no data or "
+                  "disk is missing, run: cluster backup run %s"),
+               size, earlier_size, group);
+  set_problem (self, "backup-doubt", saves && *backup->doubt != '\0', NULL, "%s", backup->doubt);
   set_problem (self, "backup-schedule", self->schedule_error != NULL, NULL, _ ("The schedule cannot be followed: %s"),
                self->schedule_error);
   set_problem (self, "test-failed", tests && *test->error != '\0', "test",
@@ -260,6 +268,8 @@ report (BackupSchedule *self, GVariant *progress)
                _ ("The backups cannot be read without their password, which would be lost with the cluster. Keep a "
                   "copy elsewhere, and then run: cluster backup confirm %s"),
                group);
+  /* They come last, because a client that sees its job in them expects the problems too. */
+  report_figures (self, is_overdue, progress);
 }
 
 /* Returns whether a job is running. */
@@ -278,7 +288,7 @@ look (BackupSchedule *self)
     save (self, &self->record, NULL);
   for (guint kind = 0; kind < BACKUP_N_KINDS && progress == NULL && job == NULL && self->is_loaded; kind++)
     if (backup_record_get_due (&self->record, kind, get_now (), find_next, self) <= get_now ())
-      job = start (self, kind, NULL);
+      job = start (self, kind, FALSE, NULL);
   report (self, progress);
   return progress != NULL || job != NULL;
 }
@@ -396,7 +406,7 @@ backup_schedule_run (BackupSchedule *self, BackupKind kind, gboolean *is_busy, G
     {
       running = follow (self, &progress);
       *is_busy = running != NULL;
-      return running != NULL ? g_strdup (running->job) : start (self, kind, error);
+      return running != NULL ? g_strdup (running->job) : start (self, kind, TRUE, error);
     }
   return NULL;
 }

@@ -4,7 +4,7 @@ backup_dep = declare_dependency(
   link_with: static_library('backup-common', 'backup-job.c', 'backup-machine.c', 'backup-record.c',
     'program/backup-bus.c', 'program/backup-catalog.c', 'program/backup-contents.c', 'program/backup-databases.c',
     'program/backup-definition.c', 'program/backup-files.c', 'program/backup-group.c',
-    'program/backup-install.c', 'program/backup-owners.c', 'program/backup-packaged.c',
+    'program/backup-install.c', 'program/backup-open-files.c', 'program/backup-owners.c', 'program/backup-packaged.c',
     'program/backup-rebuild.c', 'program/backup-rehearsal.c',
     'program/backup-restic.c', 'program/backup-restore.c', 'program/backup-save.c', 'program/backup-setup.c',
     'program/backup-room.c', 'program/backup-task.c', 'program/backup-view.c',

@@ -2,7 +2,9 @@
 #include "config.h"
 
 #include <check.h>
+#include <fcntl.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 
 #include "backup-catalog.h"
 #include "backup-databases.h"
@@ -35,7 +37,7 @@ run (BackupRecord *record, BackupKind kind, gint64 start, const char *status)
 {
   g_autoptr (GVariant) result = status != NULL ? g_variant_parse (NULL, status, NULL, NULL, NULL) : NULL, state = NULL;
 
-  backup_run_begin (&record->runs[kind], "0123456789ab", start);
+  backup_run_begin (&record->runs[kind], "0123456789ab", FALSE, start);
   backup_run_end (&record->runs[kind], result, start + 60);
   state = g_variant_ref_sink (backup_record_write (record));
   backup_record_read (record, state, record->repository, 0);
@@ -74,11 +76,32 @@ START_TEST (a_failure_is_repeated_and_stays_known)
   ck_assert_int_eq (record.runs[BACKUP_KIND_SAVE].succeeded, NOON);
   ck_assert (!IS_OVERDUE (1001 * DAY + 6 * HOUR));
   ck_assert (IS_OVERDUE (1001 * DAY + 7 * HOUR));
-  backup_run_begin (&record.runs[BACKUP_KIND_SAVE], "0123456789ab", 1002 * DAY);
+  backup_run_begin (&record.runs[BACKUP_KIND_SAVE], "0123456789ab", FALSE, 1002 * DAY);
   ck_assert_str_eq (record.runs[BACKUP_KIND_SAVE].error, "full");
   run (&record, BACKUP_KIND_SAVE, 1002 * DAY, "{'seconds': <@x 60>}");
   ck_assert_str_eq (record.runs[BACKUP_KIND_SAVE].error, "");
   ck_assert (!IS_OVERDUE (1002 * DAY + 7 * HOUR));
+}
+END_TEST
+
+START_TEST (a_loss_of_data_stays_known_until_the_user_accepts_it)
+{
+  BackupRecord record = { .since = NOON };
+  BackupRun *backup = &record.runs[BACKUP_KIND_SAVE];
+
+  run (&record, BACKUP_KIND_SAVE, NOON, "{'bytes': <@x 1000>}");
+  for (int day = 1; day < 4; day++)
+    {
+      run (&record, BACKUP_KIND_SAVE, NOON + day * DAY, "{'bytes': <@x 99>, 'doubts': <['one', 'two']>}");
+      ck_assert (backup_run_has_shrunk (backup));
+      ck_assert_int_eq (backup_run_get_least_bytes (backup), 100);
+      ck_assert_str_eq (backup->doubt, "one");
+    }
+  backup_run_begin (backup, "0123456789ab", TRUE, NOON + 4 * DAY);
+  ck_assert_int_eq (backup_run_get_least_bytes (backup), 9);
+  run (&record, BACKUP_KIND_SAVE, NOON + 5 * DAY, "{'bytes': <@x 99>}");
+  ck_assert (!backup_run_has_shrunk (backup));
+  ck_assert_str_eq (backup->doubt, "");
 }
 END_TEST
 
@@ -356,11 +379,21 @@ START_TEST (databases_are_recognized)
   g_autoptr (BackupTask) task =
     backup_task_new ("job", place, g_variant_new_parsed ("{'settings': <{'Exclude': <['cache']>}>}"));
   g_autoptr (GPtrArray) databases = g_ptr_array_new (), found = g_ptr_array_new ();
+  int mapped;
 
   shell (
     task,
     "mkdir -p a/mysql b/c/global d cache; touch a/ibdata1 b/c/global/pg_control b/c/PG_VERSION d/appendonly.aof.manifest; "
-    "printf 'SQLite format 3' >e; truncate -s 4096 e f.db; cp e cache; ln -s e g");
+    "printf 'SQLite format 3' >e; truncate -s 4096 e f.db; cp e cache; ln -s e g; echo row | tee h i log read e-wal");
+  ck_assert_int_ge (open (backup_task_format (task, "%s/h", place), O_RDWR), 0);
+  ck_assert_int_ge (open (backup_task_format (task, "%s/e-wal", place), O_RDWR), 0);
+  ck_assert_int_ge (open (backup_task_format (task, "%s/log", place), O_WRONLY), 0);
+  ck_assert_int_ge (open (backup_task_format (task, "%s/read", place), O_RDONLY), 0);
+  mapped = open (backup_task_format (task, "%s/i", place), O_RDWR);
+  ck_assert_ptr_ne (mmap (NULL, 4, PROT_READ | PROT_WRITE, MAP_SHARED, mapped, 0), MAP_FAILED);
+  /* Only root can follow the links to mapped files. */
+  if (geteuid () == 0)
+    close (mapped);
   backup_databases_find (task, place, G_MAXINT, databases);
   for (guint i = 0; i < databases->len; i++)
     {
@@ -372,7 +405,7 @@ START_TEST (databases_are_recognized)
   g_ptr_array_sort (found, cluster_compare_strings);
   g_ptr_array_add (found, NULL);
   ck_assert_str_eq (backup_task_keep (task, g_strjoinv (" ", (char **) found->pdata)),
-                    "/a=mariadb /b/c=postgresql /d=redis /e=sqlite");
+                    "/a=mariadb /b/c=postgresql /d=redis /e=sqlite /h=open /i=open");
 }
 END_TEST
 
@@ -383,10 +416,22 @@ START_TEST (a_database_without_a_copy_must_not_change)
 
   shell (task, "mkdir level; touch level/CURRENT level/LOCK");
   backup_databases_find (task, place, G_MAXINT, databases);
-  ck_assert (backup_databases_copy (task, databases, backup_task_format (task, "%s/work", place), saved, NULL));
+  ck_assert (backup_databases_copy (task, databases, "/dev/null/work", saved, NULL));
   ck_assert (backup_databases_check (task, databases, NULL));
   shell (task, "echo row >>level/CURRENT");
   ck_assert (!backup_databases_check (task, databases, NULL));
+}
+END_TEST
+
+START_TEST (a_copy_is_compared_by_its_files)
+{
+  g_autoptr (BackupTask) task = backup_task_new ("job", place, g_variant_new ("a{sv}", NULL));
+
+  ck_assert_str_eq (shell (task, "mkdir db work; mkfifo db/pipe; echo 1 >db/rows; set -- $PWD/db $PWD/work; "
+                                 "\"$0\" copy other $1 $1 $2; \"$0\" compare $1 $2 && echo same; "
+                                 "echo 2 >db/rows; \"$0\" compare $1 $2 >/dev/null || echo changed; "
+                                 "rm -r db; \"$0\" compare $1 $2 >/dev/null || echo gone"),
+                    "same\nchanged\ngone");
 }
 END_TEST
 
@@ -410,6 +455,7 @@ create_file_cases (void)
   tcase_add_test (cases, restored_files_follow_no_link);
   tcase_add_test (cases, a_failed_restore_returns_the_local_data);
   tcase_add_test (cases, databases_are_recognized);
+  tcase_add_test (cases, a_copy_is_compared_by_its_files);
   tcase_add_test (cases, a_database_without_a_copy_must_not_change);
   return cases;
 }
@@ -425,6 +471,7 @@ main (int argc, char **argv)
 
   tcase_add_test (cases, runs_are_due_once);
   tcase_add_test (cases, a_failure_is_repeated_and_stays_known);
+  tcase_add_test (cases, a_loss_of_data_stays_known_until_the_user_accepts_it);
   tcase_add_test (cases, another_repository_has_no_backup);
   tcase_add_loop_test (cases, the_right_backup_is_chosen, 0, G_N_ELEMENTS (choices));
   tcase_add_test (cases, a_damaged_list_is_no_empty_repository);

@@ -13,6 +13,7 @@ here=$(dirname "$(readlink -f "$0")")/../lab
 . "$here/machines.sh"
 # shellcheck source=tests/package/debootstrap.sh
 . "$here/../package/debootstrap.sh"
+command -v redis-server >/dev/null || { echo "needs redis-server"; exit 77; }
 
 declare -A versions=([bookworm]=0.14 [trixie]=0.18)
 releases=("${@:2}")
@@ -98,7 +99,7 @@ try_verbs ()
   set_up plain 8000
   on n1 cluster resource set "$group-backup" 'Exclude=manifest,*.tmp'
   saves_quietly
-  within 30 on n1 sh -c 'cluster status | grep -E "n1: last backup [-0-9]+ [0-9:]+$"'
+  on n1 cluster status | grep -E "n1: last backup [-0-9]+ [0-9:]+$"
   backup 0 '"unchanged_files":2[,}]' run "$group" --json
   backup 0 "($group\.[0-9a-f]{6} complete.*){2}" list "$group"
   backup 0 '6 bytes [^/]*/srv/wiki/index.html' files "$group" /srv/wiki
@@ -124,9 +125,11 @@ try_shrinkage ()
   lacks_problem 'has only' || wrong "growth is a problem"
   on n1 rm /srv/wiki/large
   saves_quietly
-  within 30 has_problem 'has only [0-9.]+.+KiB, and the one before it has 1.0.+MiB'
+  has_problem 'has only [0-9.]+.+KiB, and an earlier one has 1.0.+MiB' || wrong "the loss is no problem"
+  expect_stored snapshots 2
   saves_quietly
-  within 30 lacks_problem 'has only'
+  lacks_problem 'has only' || wrong "the problem stays"
+  expect_stored snapshots 1
 }
 
 try_faults ()
@@ -142,7 +145,7 @@ try_faults ()
   rm "$damaged"
   mv "$shared/$vault" "$shared/away"
   backup 7 'Is there a repository' run "$group"
-  within 30 has_problem "$group-backup.*last backup has failed"
+  has_problem "$group-backup.*last backup has failed" || wrong "the problem comes later than the result"
   backup 7 'cannot be opened.*If it is lost' set "$group" --schedule=yearly
   [ ! -e "$shared/$vault" ] || wrong "a new repository was created"
   mv "$shared/away" "$shared/$vault"
@@ -182,7 +185,7 @@ try_locks ()
   saves_quietly
   expect_stored snapshots 1
   expect_stored locks 0
-  within 30 lacks_problem "$group-backup.*last backup has failed"
+  lacks_problem "$group-backup.*last backup has failed" || wrong "the problem stays"
   in_vault check
 }
 
@@ -202,13 +205,47 @@ try_append_only ()
   expect_stored snapshots "$count"
   # A backup writes one pack of files and one of directories. An attempt to prune would add more.
   [ "$(list_stored data | wc -l)" -le $((packs + 2)) ] || wrong "the repository was repacked"
-  within 30 has_problem "$group-backup.*cannot be removed"
+  has_problem "$group-backup.*cannot be removed" || wrong "the refusal is no problem"
   backup 0 'are set up' set "$group" --keep=all
   within 30 lacks_problem 'cannot be removed'
   saves_quietly
   expect_stored snapshots $((count + 1))
   expect_stored locks 0
   backup 0 'The backup works' test "$group"
+}
+
+# The server keeps two files open. A stand-in for diff writes a row to both between a copy and its comparison, until
+# they have as many as /run/rows says.
+try_unknown_database ()
+{
+  local server
+
+  step "a database of an unknown kind"
+  on n1 install /dev/stdin /usr/local/bin/diff <<'END'
+#!/bin/sh
+[ "$(wc -l </srv/wiki/debit)" -ge "$(cat /run/rows)" ] || echo row | tee -a /srv/wiki/debit >>/srv/wiki/credit
+exec /usr/bin/diff "$@"
+END
+  on n1 sh -ec 'echo 5 >/run/rows; cd /srv/wiki; echo row | tee debit >credit
+    systemd-run --quiet --same-dir --unit=ledger --service-type=forking sh -c "exec 3<>debit 4<>credit; sleep 1d &"'
+  server=$(on n1 pgrep --newest --exact sleep)
+  backup 0 '(^| )10 $' exec "$group" -- sh -c "echo late >>/proc/$server/fd/3; cat /srv/wiki/debit /srv/wiki/credit | wc -l"
+  on n1 sh -c 'echo 1000000 >/run/rows'
+  backup 0 '(debit|credit) has changed while it was saved.*no time for a copy.*Saved the backup' run "$group"
+  has_problem 'may not restore' || wrong "the doubt is no problem"
+  on n1 systemctl stop ledger
+  saves_quietly
+  lacks_problem 'may not restore' || wrong "the problem stays"
+}
+
+try_redis ()
+{
+  step "Redis with Debian's settings and a password"
+  on n1 sh -ec 'echo "requirepass \"a b\"" >>/etc/redis/redis.conf; systemctl start redis-server; REDISCLI_AUTH="a b" redis-cli set row latest'
+  backup 0 'are set up' set "$group" --path=/var/lib/redis
+  backup 0 '(^| )1 $' exec "$group" -- grep -ac latest /var/lib/redis/dump.rdb
+  on n1 env REDISCLI_AUTH='a b' redis-cli config set requirepass other
+  backup 0 'lacks the latest writes of Redis in /var/lib/redis.*Saved the backup' run "$group"
 }
 
 # serve NAME PORT [OPTION]
@@ -238,3 +275,5 @@ for release in "${releases[@]}"; do
   try_shrinkage
   try_append_only
 done
+try_unknown_database
+try_redis

@@ -154,10 +154,12 @@ on n1 rm -r /srv/idle
 [ "$(process_of_service n1 mariadb)/$(rows n1)" = "$server/2" ] || wrong "the running server was touched"
 [ "$(on n1 ls /var/lib/cluster-backup)" = contents ] || wrong "scratch space remains"
 
-step "a database that has no copy must not change"
-on n1 sh -ec 'mkdir /srv/wiki/level; cd /srv/wiki/level; touch CURRENT LOCK'
-says n2 7 '/srv/wiki/level has changed while it was saved' backup exec wiki -- sh -c 'echo row >>/srv/wiki/level/CURRENT'
-on n1 rm -r /srv/wiki/level
+# A stand-in for diff writes to it before each comparison with its copy.
+step "a database that is too busy for a copy fails the backup"
+on n1 sh -ec 'mkdir /srv/wiki/level; cd /srv/wiki/level; touch CURRENT LOCK
+  echo "echo row >>/srv/wiki/level/CURRENT; exec /usr/bin/diff \"\$@\"" | sed "1i #!/bin/sh" | install /dev/stdin /usr/local/bin/diff'
+says n2 7 '/srv/wiki/level has changed while it was saved' backup exec wiki -- true
+on n1 rm -r /srv/wiki/level /usr/local/bin/diff
 
 step "a repository that is away, full or has another password is a problem"
 on n3 mv /srv/vault /srv/away

@@ -24,6 +24,13 @@ lacks_snapshot () { ! has_snapshot "$1"; }
 # A restic that waits for the test before it reads the snapshot.
 set_up ()
 {
+  local page command
+
+  for page in README.md docs/getting-started.md; do
+    for command in 'set wiki --repository=' 'run wiki' 'test wiki'; do
+      grep -F "cluster backup $command" "$here/../../$page" || wrong "$page shows another command"
+    done
+  done
   mkdir -p "$shared/bin"
   printf '%s\n' '#!/bin/sh' '[ "$1" != backup ] || { touch /shared/held; while [ -e /shared/hold ]; do sleep 2; done; }' \
     'exec /usr/bin/restic "$@"' \

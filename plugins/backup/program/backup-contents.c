@@ -407,8 +407,7 @@ backup_contents_describe (BackupTask *task, GVariant *manifest)
   else
     backup_task_add (
       task, "warnings",
-      _ (
-        "No snapshot of %s is possible. MariaDB, PostgreSQL, SQLite and Redis are copied online, and other files are saved while they change"),
+      _ ("No snapshot of %s is possible. Its databases are copied online, and other files are saved while they change"),
       cluster_lookup_text (*data, "directory"));
   if (*configuration != NULL)
     backup_task_add (task, "notes", _ ("Save the configuration in %s, and the files that it mentions"),

@@ -13,6 +13,7 @@
 #include <sys/syscall.h>
 
 #include "backup-databases.h"
+#include "backup-open-files.h"
 #include "mount-table.h"
 
 /* Source: "Database File Format" and "Using the SQLite Online Backup API" in SQLite's documentation */
@@ -22,6 +23,8 @@
 #define STEP_BYTES (32 << 20)
 #define RESTARTS_MAX 50
 #define BUSY_TIMEOUT_MS 60000
+/* How long to wait for a moment in which the databases of unknown kinds do not change */
+#define SETTLE_US (10 * G_TIME_SPAN_SECOND)
 
 typedef struct
 {
@@ -50,7 +53,7 @@ has_file (const char *directory, const char *name)
 }
 
 static const char *
-identify (const FTSENT *entry)
+identify (const FTSENT *entry, GHashTable *open_files)
 {
   static const char *const signs[][3] = {
     { "postgresql", "global/pg_control", "PG_VERSION" },
@@ -63,12 +66,18 @@ identify (const FTSENT *entry)
   for (guint i = 0; entry->fts_info == FTS_D && i < G_N_ELEMENTS (signs); i++)
     if (has_file (entry->fts_path, signs[i][1]) && has_file (entry->fts_path, signs[i][2]))
       return signs[i][0];
-  if (entry->fts_info != FTS_F || entry->fts_statp->st_size == 0 || entry->fts_statp->st_size % SQLITE_PAGE_MIN != 0)
+  if (entry->fts_info != FTS_F || entry->fts_statp->st_size == 0)
     return NULL;
   /* LMDB, as in OpenLDAP */
   if (g_str_equal (entry->fts_name, "data.mdb"))
     return "other";
-  return read_header (entry->fts_path, &(SqliteHeader){ 0 }) ? "sqlite" : NULL;
+  if (entry->fts_statp->st_size % SQLITE_PAGE_MIN == 0 && read_header (entry->fts_path, &(SqliteHeader){ 0 }))
+    return "sqlite";
+  /* The copy of SQLite has the contents of its journals, and LMDB rebuilds its table of readers. */
+  return backup_open_files_contain (open_files, entry->fts_statp)
+             && !g_regex_match_simple ("-(wal|shm|journal)$|^lock\\.mdb$", entry->fts_name, G_REGEX_RAW, 0)
+           ? "open"
+           : NULL;
 }
 
 /* It knows only the simple patterns. A database that it misses is copied in vain. */
@@ -200,6 +209,66 @@ make_copy (BackupTask *task, const BackupDatabase *database, const char *work, G
 }
 
 static gboolean
+is_unknown (const BackupDatabase *database)
+{
+  return g_strv_contains (CLUSTER_ARGV ("other", "open"), database->kind);
+}
+
+static const char *
+get_work (BackupTask *task, const char *work, guint index)
+{
+  return backup_task_format (task, "%s/%u", work, index);
+}
+
+static GStrv
+try_copy (BackupTask *task, BackupDatabase *database, const char *work)
+{
+  g_autoptr (GError) cause = NULL;
+  GStrv further = make_copy (task, database, work, &cause);
+
+  database->failure = cause != NULL ? backup_task_format (task, "%s", cause->message) : NULL;
+  return further;
+}
+
+/* If a second reading of all these databases equals their copies, the copies are of the instant before that reading. */
+static void
+settle (BackupTask *task, GPtrArray *databases, const char *work)
+{
+  gint64 end = g_get_monotonic_time () + SETTLE_US;
+
+  for (gboolean has_changed = TRUE, is_last = FALSE; has_changed && !is_last;)
+    {
+      is_last = g_get_monotonic_time () > end || task->is_interrupted;
+      has_changed = FALSE;
+      for (guint i = 0; i < databases->len; i++)
+        {
+          BackupDatabase *database = databases->pdata[i];
+          const char *own = get_work (task, work, i);
+
+          if (database->failure != NULL || !is_unknown (database)
+              || backup_task_call (task, CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "compare", database->path, own),
+                                   NULL))
+            continue;
+          has_changed = TRUE;
+          database->is_restless = is_last;
+          if (is_last)
+            database->failure = _ ("its writers leave no time for a copy");
+          else
+            g_strfreev (try_copy (task, database, own));
+        }
+    }
+}
+
+static gboolean
+is_open (const char *path)
+{
+  g_autoptr (GHashTable) open_files = backup_open_files_list ();
+  struct stat info;
+
+  return lstat (path, &info) == 0 && backup_open_files_contain (open_files, &info);
+}
+
+static gboolean
 contains (gconstpointer directory, gconstpointer path)
 {
   return mount_path_is_within (path, directory);
@@ -215,12 +284,13 @@ void
 backup_databases_find (BackupTask *task, const char *path, int depth, GPtrArray *databases)
 {
   const char **patterns = backup_task_list_texts (task, task->settings, "Exclude");
+  g_autoptr (GHashTable) open_files = backup_open_files_list ();
   FTS *tree = fts_open ((char *const *) CLUSTER_ARGV (path), FTS_PHYSICAL | FTS_NOCHDIR, NULL);
 
   for (FTSENT *entry; tree != NULL && (entry = fts_read (tree)) != NULL;)
     {
       gboolean is_saved = !is_excluded (patterns, entry);
-      BackupDatabase database = { is_saved ? identify (entry) : NULL };
+      BackupDatabase database = { is_saved ? identify (entry, open_files) : NULL };
 
       if (!is_saved || database.kind != NULL || entry->fts_level == depth)
         fts_set (tree, entry, FTS_SKIP);
@@ -239,12 +309,9 @@ backup_databases_copy (BackupTask *task, GPtrArray *databases, const char *work,
   for (guint i = 0; i < databases->len; i++)
     {
       BackupDatabase *database = databases->pdata[i];
-      const char *own = backup_task_format (task, "%s/%u", work, i);
-      g_autoptr (GError) cause = NULL;
-      g_auto (GStrv) further = make_copy (task, database, own, &cause);
+      const char *own = get_work (task, work, i);
+      g_auto (GStrv) further = try_copy (task, database, own);
 
-      if (!backup_task_check_wanted (task, error) || (further != NULL && !cover (task, own, 0, database->path, error)))
-        return FALSE;
       for (guint j = 0; further != NULL && further[j] != NULL; j++)
         if (!g_ptr_array_find_with_equal_func (saved, further[j], contains, NULL))
           return backup_fail (
@@ -253,10 +320,19 @@ backup_databases_copy (BackupTask *task, GPtrArray *databases, const char *work,
             backup_task_quote (task, task->group), backup_task_quote (task, further[j]));
         else if (!cover (task, own, j + 1, further[j], error))
           return FALSE;
-      database->failure = cause != NULL ? backup_task_format (task, "%s", cause->message) : NULL;
+    }
+  settle (task, databases, work);
+  for (guint i = 0; i < databases->len; i++)
+    {
+      BackupDatabase *database = databases->pdata[i];
+
+      /* An open file may be a temporary one, and gone by now. */
+      if (database->failure == NULL && g_file_test (database->path, G_FILE_TEST_EXISTS)
+          && !cover (task, get_work (task, work, i), 0, database->path, error))
+        return FALSE;
       database->fingerprint = take_fingerprint (task, database);
     }
-  return TRUE;
+  return backup_task_check_wanted (task, error);
 }
 
 const char **
@@ -284,13 +360,22 @@ backup_databases_check (BackupTask *task, GPtrArray *databases, GError **error)
     {
       const BackupDatabase *database = databases->pdata[i];
       const char *path = backup_task_format (task, "%s", database->path);
+      gboolean is_certain = !g_str_equal (database->kind, "open");
+      const char *message;
 
-      if (take_fingerprint (task, database) != database->fingerprint)
-        return backup_fail (
-          error, CLUSTER_ERROR_FAILED,
-          _ ("The database %s has changed while it was saved, so it may not restore. It has no copy: %s. "
-             "Correct that, move it to a volume, or add it to the property Exclude of “%s”"),
-          path, database->failure != NULL ? database->failure : _ ("it was replaced"), task->resource);
+      if (!database->is_restless && take_fingerprint (task, database) == database->fingerprint)
+        continue;
+      /* An editor replaces a document with a whole one, but a server continues to write to the new file. */
+      if (!is_certain && database->failure == NULL && !is_open (database->path))
+        continue;
+      message = backup_task_format (
+        task,
+        _ ("The database %s has changed while it was saved, so it may not restore. It has no copy: %s. "
+           "Correct that, move it to a volume, or add it to the property Exclude of “%s”"),
+        path, database->failure != NULL ? database->failure : _ ("it was replaced"), task->resource);
+      if (is_certain)
+        return backup_fail (error, CLUSTER_ERROR_FAILED, "%s", message);
+      backup_task_add (task, "doubts", "%s", message);
     }
   return TRUE;
 }

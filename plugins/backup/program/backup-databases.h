@@ -9,9 +9,10 @@
 
 typedef struct
 {
-  const char *kind; /* as cluster-backup-database names it */
+  const char *kind; /* as cluster-backup-database names it; "open" is a file that may be a database */
   const char *path;
-  const char *failure; /* (nullable): why it has no copy */
+  const char *failure;  /* (nullable): why it has no copy */
+  gboolean is_restless; /* it has changed during every attempt to copy it */
   guint64 fingerprint;
 } BackupDatabase;
 
@@ -23,5 +24,6 @@ void backup_databases_find (BackupTask *task, const char *path, int depth, GPtrA
 backup_databases_copy (BackupTask *task, GPtrArray *databases, const char *work, GPtrArray *saved, GError **error);
 /* Returns the files that belong to a database in use, and would damage its copy. The list ends with NULL. */
 const char **backup_databases_list_journals (BackupTask *task, GPtrArray *databases);
-/* Whether the files of @databases are as backup_databases_copy() has left them */
+/* Whether the files of @databases are as backup_databases_copy() has left them. A file of the kind "open" is only a
+ * doubt. */
 [[nodiscard]] gboolean backup_databases_check (BackupTask *task, GPtrArray *databases, GError **error);

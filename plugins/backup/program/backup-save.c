@@ -62,6 +62,29 @@ find_databases (BackupTask *task, Source *source)
       g_ptr_array_remove_index (source->databases, i);
 }
 
+/* The output has two lines for each server that has refused. */
+static gboolean
+flush_redis (BackupTask *task, const Source *source, GError **error)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (ClusterRunResult) result = { 0 };
+  g_auto (GStrv) argv = NULL, lines = NULL;
+
+  g_strv_builder_add_many (builder, BACKUP_DATABASE_PROGRAM, "flush", NULL);
+  BACKUP_EACH_ENTRY (data, task, source->manifest, "data")
+  g_strv_builder_add (builder, cluster_lookup_text (*data, "path"));
+  argv = g_strv_builder_end (builder);
+  if (!backup_task_run (task, &(ClusterRun){ .argv = (const char *const *) argv }, &result, error))
+    return FALSE;
+  lines = g_strsplit (result.output, "\n", -1);
+  for (char **line = lines; line[0] != NULL && line[1] != NULL; line += 2)
+    backup_task_add (task, "doubts",
+                     _ ("The backup lacks the latest writes of Redis in %s, which has not saved them: %s. Give that "
+                        "server the setting “appendonly yes”"),
+                     line[0], line[1]);
+  return TRUE;
+}
+
 static gboolean
 copy_databases (BackupTask *task, Source *source, GError **error)
 {
@@ -75,6 +98,8 @@ copy_databases (BackupTask *task, Source *source, GError **error)
                       cluster_lookup_text (*dump, "instance"),
                       backup_task_format (task, BACKUP_CONTENTS "/%s", cluster_lookup_text (*dump, "file"))),
         error))
+    return FALSE;
+  if (!flush_redis (task, source, error))
     return FALSE;
   find_databases (task, source);
   if (!backup_databases_copy (task, source->databases, backup_task_format (task, "%s/copies", task->scratch),
@@ -205,15 +230,19 @@ mark_incomplete (BackupTask *task, const char *id)
 }
 
 /* restic 0.14 continues a backup whose lock has become stale, and pruning could damage that. So it waits until no
- * lost node can have one. */
+ * lost node can have one. A backup that has shrunk must not displace those that have the data. */
 static void
 prune (BackupTask *task, GVariant *backups)
 {
   g_auto (GStrv) rules = g_strsplit (cluster_lookup_text (task->settings, "Keep"), ",", -1), arguments = NULL;
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autoptr (GError) error = NULL;
+  gint64 bytes = 0, least = 0;
 
-  if (g_strv_contains ((const char *const *) rules, "all") || !backup_bus_load (task, NULL) || !is_every_node_up (task))
+  g_variant_lookup (task->input, "least-bytes", "x", &least);
+  g_variant_dict_lookup (task->status, "bytes", "x", &bytes);
+  if (bytes < least || g_strv_contains ((const char *const *) rules, "all") || !backup_bus_load (task, NULL)
+      || !is_every_node_up (task))
     return;
   g_strv_builder_add_many (builder, "forget", "--json", "--quiet", "--group-by=host", "--tag", BACKUP_TAG, "--host",
                            cluster_lookup_text (task->settings, "Series"), NULL);
