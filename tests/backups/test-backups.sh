@@ -173,6 +173,10 @@ on n3 sh -ec 'umount -l /srv/vault; rmdir /srv/vault; mv /srv/away /srv/vault'
 on n1 cluster resource set wiki-backup Password=- <<<other
 says n2 7 'wrong password' backup run wiki
 on n1 cluster backup set wiki --password=- --keep=last=1 <<<"$password"
+# The last good backup had /srv/idle, so this one has shrunk.
+says n2 0 'Saved the backup' backup run wiki
+is_listed 'no old backup is removed' || wrong "the loss is no problem"
+[ "$(in_vault list snapshots --quiet | wc -l)" -gt 2 ] || wrong "old backups were removed"
 save_while_writing wiki mariadb wal journal
 within 30 is_not_listed 'last backup has failed'
 [ "$(in_vault list snapshots --quiet | wc -l)" = 1 ] || wrong "old backups remain"

@@ -49,10 +49,37 @@ is_within (const char *path, const char *const *directories)
   return *directories != NULL;
 }
 
+/* A directory comes before its contents. They move with it, and it would otherwise replace them. */
+static const char **
+list_in_order (BackupTask *task, GVariant *manifest, const char *key)
+{
+  const char **paths = backup_task_list_texts (task, manifest, key);
+
+  qsort (paths, g_strv_length ((char **) paths), sizeof *paths, cluster_compare_strings);
+  return paths;
+}
+
+static int
+compare_data (const void *one, const void *other)
+{
+  return strcmp (cluster_lookup_text (*(GVariant *const *) one, "path"),
+                 cluster_lookup_text (*(GVariant *const *) other, "path"));
+}
+
+static GVariant **
+list_data_in_order (BackupTask *task, GVariant *manifest)
+{
+  GVariant **data = backup_task_list_entries (task, manifest, "data");
+
+  qsort (data, g_variant_n_children (backup_task_get_map (task, manifest, "data", "aa{sv}")), sizeof *data,
+         compare_data);
+  return data;
+}
+
 const char **
 backup_install_list_replaced (BackupTask *task, GVariant *manifest)
 {
-  const char **paths = backup_task_list_texts (task, manifest, "configuration"), **next = paths;
+  const char **paths = list_in_order (task, manifest, "configuration"), **next = paths;
 
   for (const char **path = paths; *path != NULL; path++)
     if (exists (*path))
@@ -61,11 +88,28 @@ backup_install_list_replaced (BackupTask *task, GVariant *manifest)
   return paths;
 }
 
+gboolean
+backup_install_check_nesting (BackupTask *task, GVariant *manifest, const char *command, GError **error)
+{
+  BACKUP_EACH_ENTRY (inner, task, manifest, "data")
+  BACKUP_EACH_ENTRY (outer, task, manifest, "data")
+  if (g_strv_contains (CLUSTER_ARGV ("volume", "disk"), cluster_lookup_text (*inner, "kind"))
+      && !g_str_equal (cluster_lookup_text (*outer, "kind"), "volume")
+      && !g_str_equal (cluster_lookup_text (*inner, "path"), cluster_lookup_text (*outer, "path"))
+      && mount_path_is_within (cluster_lookup_text (*inner, "path"), cluster_lookup_text (*outer, "path")))
+    return backup_fail (
+      error, CLUSTER_ERROR_UNSUPPORTED,
+      _ ("The cluster does not replace a directory that has the mount point %s in it. To get the files "
+         "and put them in place yourself, run: %s --to=/root/restored"),
+      cluster_lookup_text (*inner, "path"), command);
+  return TRUE;
+}
+
 /* The mentions come first, because a directory among them is only added as a whole. */
 gboolean
 backup_install_configuration (BackupTask *task, GVariant *manifest, const char *root, const char *kept, GError **error)
 {
-  const char **configuration = backup_task_list_texts (task, manifest, "configuration");
+  const char **configuration = list_in_order (task, manifest, "configuration");
 
   if (!make_parent (kept, error) || !backup_make_directory (kept, error))
     return FALSE;
@@ -77,9 +121,9 @@ backup_install_configuration (BackupTask *task, GVariant *manifest, const char *
         && !backup_task_call (task, CLUSTER_ARGV ("cp", "-aT", "--remove-destination", "--", *path, restored), error))
       return FALSE;
   }
-  BACKUP_EACH_TEXT (path, task, manifest, "mentions")
-  if (!is_within (*path, configuration) && !put (task, root, *path, NULL, error))
-    return FALSE;
+  for (const char **path = list_in_order (task, manifest, "mentions"); *path != NULL; path++)
+    if (!is_within (*path, configuration) && !put (task, root, *path, NULL, error))
+      return FALSE;
   for (const char **path = configuration; *path != NULL; path++)
     if (!put (task, root, *path, backup_task_format (task, "%s%s", kept, *path), error))
       return FALSE;
@@ -89,24 +133,26 @@ backup_install_configuration (BackupTask *task, GVariant *manifest, const char *
 gboolean
 backup_install_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error)
 {
-  BACKUP_EACH_ENTRY (data, task, manifest, "data")
-  {
-    const char *path = cluster_lookup_text (*data, "path"), *directory = cluster_lookup_text (*data, "directory");
-    const char *kind = cluster_lookup_text (*data, "kind"), *source = backup_task_format (task, "%s%s", root, path);
-    /* A disk is where this node has mounted it. */
-    g_autofree char *mounted = g_str_equal (kind, "disk") ? realpath (directory, NULL) : NULL;
+  for (GVariant **data = list_data_in_order (task, manifest); *data != NULL; data++)
+    {
+      const char *path = cluster_lookup_text (*data, "path"), *directory = cluster_lookup_text (*data, "directory");
+      const char *kind = cluster_lookup_text (*data, "kind"), *source = backup_task_format (task, "%s%s", root, path);
+      /* A disk is where this node has mounted it. */
+      g_autofree char *mounted = g_str_equal (kind, "disk") ? realpath (directory, NULL) : NULL;
 
-    if (g_str_equal (kind, "volume") || !exists (source))
-      continue;
-    if (!backup_task_call (
-          task, CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "exchange", source, mounted != NULL ? mounted : path, suffix),
-          error))
-      return FALSE;
-    if (!exists (directory)
-        && (!make_parent (directory, error)
-            || (symlink (path, directory) != 0 && !backup_fail_on_path (error, directory))))
-      return FALSE;
-  }
+      if (g_str_equal (kind, "volume"))
+        continue;
+      if (exists (source)
+          && !backup_task_call (
+            task,
+            CLUSTER_ARGV ((BACKUP_DATABASE_PROGRAM), "exchange", source, mounted != NULL ? mounted : path, suffix),
+            error))
+        return FALSE;
+      if (!exists (directory) && exists (path)
+          && (!make_parent (directory, error)
+              || (symlink (path, directory) != 0 && !backup_fail_on_path (error, directory))))
+        return FALSE;
+    }
   return TRUE;
 }
 

@@ -19,3 +19,5 @@ gboolean
 backup_install_revert_data (BackupTask *task, GVariant *manifest, const char *root, const char *suffix, GError **error);
 /* Writes the cron jobs of the manifest's @resource that no package brings. @files gets their paths. */
 gboolean backup_install_cron_jobs (BackupTask *task, GVariant *resource, GPtrArray *files, GError **error);
+/* Refuses a volume or a disk inside other data, because it would move with that directory. @command is the restore. */
+gboolean backup_install_check_nesting (BackupTask *task, GVariant *manifest, const char *command, GError **error);

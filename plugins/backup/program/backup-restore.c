@@ -211,6 +211,8 @@ plan_data (BackupRestore *self, GVariant *group, GError **error)
   gboolean is_restorable = group == NULL || (present != NULL) == has_volume (self);
   gboolean is_clone = strstr (cluster_lookup_text (self->manifest, "definition"), "\nClone = ") != NULL;
 
+  if (!backup_install_check_nesting (task, self->manifest, build_command (self), error))
+    return FALSE;
   plan_dumps (self, group);
   BACKUP_EACH_ENTRY (data, task, self->manifest, "data")
   {
